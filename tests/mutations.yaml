@@ -95,17 +95,17 @@ Gates:
   new: in_sync = votes.voters & view.with_status(SyncStatus.IN_SYNC, SyncStatus.JOINING)
   test: tests/unit/components/zk/test_gates.py::test_the_gate_gives_the_expected_reasons
 - file: bdops/components/es/facts/shard_copies.py
-  function: _Copies._left
+  function: _CopyRules._remaining
   change: the last started copy of a shard may go
-  old: members, spare = self.nodes.named(there), len(there) - 1
-  new: members, spare = self.nodes.named(there), len(there)
-  test: tests/unit/components/es/test_es_gates.py::test_both_copies_of_a_shard_never_go_together
+  old: members, spare = self.nodes.named(present), len(present) - 1
+  new: members, spare = self.nodes.named(present), len(present)
+  test: tests/unit/components/es/test_gates.py::test_both_copies_of_a_shard_never_stop_together
 - file: bdops/components/es/gates.py
   function: _quorum
   change: one voter more may go than the majority can spare
   old: spare=quorum.spare,
   new: spare=quorum.spare + 1,
-  test: tests/unit/components/es/test_es_gates.py::test_one_node_of_a_whole_cluster_may_go_and_two_masters_of_three_may_not
+  test: tests/unit/components/es/test_gates.py::test_one_node_of_a_healthy_cluster_may_stop_but_not_two_of_three_masters
 - file: bdops/components/hdfs/gates/stop.py
   function: _standby
   change: both NameNodes may go
@@ -131,17 +131,17 @@ Gates:
   new: domains=(*_failover_pairs(view),)
   test: tests/unit/components/hdfs/gates/test_stop.py::test_stop_verdict
 - file: bdops/components/es/facts/drain_feasibility.py
-  function: obstacles
+  function: drain_obstacles
   change: a node that is down is taken for an empty one
-  old: if gone := away(state, nodes)
+  old: if gone := absent_nodes(state, nodes)
   new: if gone := []
-  test: tests/unit/components/es/test_es_drain.py::test_a_drain_that_cannot_end_is_refused_with_the_rule
+  test: tests/unit/components/es/operations/test_drain.py::test_a_drain_that_cannot_finish_is_refused_with_the_rule
 - file: bdops/components/es/facts/movement.py
   function: Movement.__init__
   change: a shard that is leaving already is refused a place
   old: 'settled_copies(state)'
   new: 'tuple(state.shards or ()), by_shard(state.shards or ())'
-  test: tests/unit/components/es/test_es_drain.py::test_what_is_on_its_way_to_another_node_has_a_place
+  test: tests/unit/components/es/operations/test_drain.py::test_a_relocating_shard_does_not_block_a_drain
 
 What is not told is not taken for none:
 - file: bdops/core/gate.py
@@ -193,11 +193,11 @@ What is not told is not taken for none:
   new: ()
   test: tests/unit/components/zk/test_gates.py::test_the_gate_gives_the_expected_reasons
 - file: bdops/components/es/gates.py
-  function: NEEDED
+  function: REQUIRED_FIELDS
   change: snapshots that were not read are none
   old: '"coordination", "running_snapshots"'
   new: '"coordination"'
-  test: tests/unit/components/es/test_es_gates.py::test_a_missing_reading_is_unknown_for_whoever_is_not_known_to_be_down
+  test: tests/unit/components/es/test_gates.py::test_a_missing_field_is_unknown_unless_the_node_is_known_to_be_down
 - file: bdops/components/hdfs/gates/stop.py
   function: NEEDED_OF_ACTIVE
   change: a walk through the files that was not made found nothing
@@ -366,7 +366,7 @@ The order of a restart:
         elif elected:
             rank = _RANK_ELECTED
   new: ''
-  test: tests/unit/components/es/test_es_restart.py::test_tiers_go_first_then_nodes_without_data_then_masters_and_the_elected_one_last
+  test: tests/unit/components/es/operations/test_restart.py::test_data_tiers_restart_first_then_other_nodes_then_masters_and_the_elected_master_last
 - file: bdops/components/hdfs/operations/restart.py
   function: _rank
   change: the controller of the active NameNode goes before the failover
@@ -464,18 +464,18 @@ Settings that a job borrows:
   function: EsActor._restrict_allocation
   change: allocation is changed before the ledger knows
   old: |2
-            context.borrow(CLUSTER, key, previous=previous, value=PRIMARIES)
-            self._set(level, ENABLE, PRIMARIES, context.timeout_s, but=instance)
+            context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
+            self._set(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
   new: |2
-            self._set(level, ENABLE, PRIMARIES, context.timeout_s, but=instance)
-            context.borrow(CLUSTER, key, previous=previous, value=PRIMARIES)
-  test: tests/unit/components/es/test_es_changes.py::test_the_ledger_has_the_former_value_before_allocation_is_changed
+            self._set(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
+            context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
+  test: tests/unit/components/es/operations/test_driver.py::test_the_previous_value_is_recorded_before_allocation_is_changed
 - file: bdops/components/es/operations/driver.py
   function: EsActor.restore
   change: what somebody else has set since is written over
-  old: 'if current != borrowed.previous and current == borrowed.value:'
-  new: 'if current != borrowed.previous:'
-  test: tests/unit/components/es/test_es_changes.py::test_a_setting_is_put_back_unless_somebody_else_has_changed_it
+  old: 'if current != override.previous and current == override.value:'
+  new: 'if current != override.previous:'
+  test: tests/unit/components/es/operations/test_driver.py::test_a_setting_is_restored_unless_somebody_else_has_changed_it
 
 One job at a time for each cluster:
 - file: bdops/jobs/lease.py

@@ -26,7 +26,7 @@ def connection_hint(seed: SeedAddress, instance: Instance, port_key: str, known:
     result = probe_all(
         [ProbeTarget(seed.component, "", endpoint)], all_signatures(), timeout_s=PROBE_TIMEOUT_S, waiting_s=0
     )[0]
-    if result.said.startswith("this is"):
+    if result.other_service:
         return f"{result.said}: name {endpoint.system}"
     if result.change:
         return f"Judging by what listens on that port, use {_as_option(result.change, seed, port_key)}"

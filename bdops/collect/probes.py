@@ -238,7 +238,7 @@ def _diagnose_failure(
         and not (endpoint.is_http and system == port_probe.WEB_SERVER)
     ):
         change = _other_port(endpoint, signatures, until) or f"{endpoint.port_key}: the port of {endpoint.system}"
-        return replace(result, said=f"this is {system}", change=change)
+        return replace(result, said=f"this is {system}", other_service=system, change=change)
     if endpoint.suggest_fix and (line := endpoint.suggest_fix(error.code, certificate is not None, _left_s(until))):
         return replace(result, change=line)
     return replace(result, change=suggest_tls_setting(endpoint, certificate)) if responded else result

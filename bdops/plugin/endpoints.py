@@ -127,6 +127,8 @@ class ProbeResult:
     """What to do if no such line is known."""
     code: str | None = None
     """The error code."""
+    other_service: str | None = None
+    """The service that listens on the port, if it is not the expected one."""
 
     @property
     def name(self) -> str:

@@ -171,7 +171,7 @@ def _missing_fields(state: EsState, missing: Iterable[str], nodes: NodeStatus) -
         yield Obstacle(
             rule="ES_READING",
             object=field,
-            harm=f"unknown: {state.unread.get(field, 'absent from the state')}",
+            harm=f"unknown: {state.unread.get(field, 'not collected')}",
             verdict=Permission.UNKNOWN,
             instances=others,
         )

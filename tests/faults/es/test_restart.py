@@ -225,7 +225,7 @@ def test_a_value_that_someone_else_sets_meanwhile_stays_theirs_and_is_named(lab:
             set_allocation(lab, "persistent", "all")
             _, err = process.communicate(timeout=200)
         assert process.returncode == 0, err
-        assert f"persistent/{ENABLE} is all now, set by someone else" in err
+        assert f"persistent/{ENABLE} is all now, because somebody else changed it" in err
         assert cluster_settings(lab) == {"persistent": {ENABLE: "all"}}
         assert not job_control.newest_state(lab).active_overrides
     finally:

@@ -202,7 +202,7 @@ def test_restored_into_place_and_what_was_there_is_kept(lab: Lab, bdops: Bdops) 
     argv = ("es", "snapshot", "restore", "load", "--into-place", "--index", "orders", "--index", "customers")
     assert bdops(*argv).returncode == 2, "nobody is there to ask"
     plan = bdops(*argv, "--dry-run", "-o", "json").json["data"]["waves"]
-    assert f"customers: is not there, made; orders: {documents['orders'] + 1:,} documents replaced" in plan[1]["note"]
+    assert f"customers: does not exist, and is created; orders: {documents['orders'] + 1:,} documents replaced" in plan[1]["note"]
     assert "customers" not in counts(lab)
     done = bdops(*argv, "--yes", timeout_s=120)
     assert done.returncode == 0, done.stderr
@@ -240,7 +240,7 @@ def test_the_global_state_is_compared_and_brought_back(lab: Lab, bdops: Bdops) -
         assert bdops("es", "snapshot", "diff", "state", "--index", "orders", "--detailed-exitcode").returncode == 0
         unknown = bdops("es", "snapshot", "diff", "load", "--detailed-exitcode")
         assert unknown.returncode == 3
-        assert "no global state is noted" in unknown.stdout
+        assert "no global state is recorded" in unknown.stdout
     finally:
         node.put("_cluster/settings", {"persistent": {setting: None}}, timeout_s=30)
         for name in ("bdops-test", "bdops-later"):
@@ -305,7 +305,7 @@ def test_an_index_that_somebody_has_made_meanwhile_is_not_replaced(lab: Lab, hom
     node.put("customers/_doc/new", {"number": 1}, {"refresh": "true"}, timeout_s=30)
     resumed = bdops("jobs", "resume", timeout_s=120)
     assert resumed.returncode == 7, resumed.stderr
-    assert "customers: made by somebody else" in resumed.stderr
+    assert "customers: created by somebody else" in resumed.stderr
     assert bdops("jobs", "abort", timeout_s=120).returncode == 0
     assert not leftovers(lab)
     assert node.get("customers/_doc/new", timeout_s=30)["found"]

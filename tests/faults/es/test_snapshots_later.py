@@ -99,7 +99,7 @@ def test_a_new_index_is_not_taken_for_the_restored_one(
     try:
         for verb in ("_close", "_open"):  # As after a restart, its shards no longer tell how they began.
             node.post(f"{name}/{verb}", None, timeout_s=60)
-        assert "made by somebody else" in bdops(*start, *(() if how else UNCHECKED), timeout_s=120).stderr
+        assert "created by somebody else" in bdops(*start, *(() if how else UNCHECKED), timeout_s=120).stderr
         assert bdops("jobs", "abort", timeout_s=120).returncode == 0
     finally:
         node.delete(name, timeout_s=30)
@@ -132,7 +132,7 @@ def test_a_half_done_restore_can_be_closed_when_a_client_has_made_one_of_its_ind
     any_node(lab).put("orders/_doc/1", {}, timeout_s=60)
     resumed, aborted = bdops("jobs", "resume", timeout_s=120), bdops("jobs", "abort", timeout_s=120)
     put_back(lab, "customers", "orders")
-    assert "made by somebody else" in resumed.stderr
+    assert "created by somebody else" in resumed.stderr
     assert (aborted.returncode, "customers: missing" in aborted.stdout + aborted.stderr) == (0, True), aborted.stderr
 
 

@@ -144,7 +144,7 @@ def test_a_value_of_someone_elses_is_left_and_named_and_a_second_return_does_not
     set_enable(lab, "persistent", "new_primaries")
     actor.act(step, "allocation-back").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "new_primaries"}}
-    assert "set by someone else" in " ".join(ledger.said)
+    assert "somebody else changed it" in " ".join(ledger.said)
     set_enable(lab, "persistent", None)
     actor.restore(borrowed)
     assert settings(lab) == {}
@@ -156,7 +156,7 @@ def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, actor: EsDr
     actor.act(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"transient": {ENABLE: "none"}}
     assert ledger.loans == {}
-    assert "left as it is" in " ".join(ledger.said)
+    assert "left unchanged" in " ".join(ledger.said)
 
 
 def test_leftovers_of_every_kind_are_found_and_cleared(

@@ -208,8 +208,8 @@ def test_the_saved_state_has_nothing_unread_and_no_id_in_place_of_a_name(bdops, 
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        ({"scheme": "https", "verify": False}, "does not speak TLS"),
-        ({"port": es.TRANSPORT_PORT}, "does not answer as Elasticsearch does"),
+        ({"scheme": "https", "verify": False}, "does not use TLS"),
+        ({"port": es.TRANSPORT_PORT}, "does not respond like Elasticsearch"),
     ],
     ids=["TLS to plaintext", "the transport's port"],
 )

@@ -91,7 +91,7 @@ def make(lab: Lab, name: str, nodes: str, shards: int = 1) -> None:
     any_node(lab).put(name, {"settings": settings}, {"wait_for_active_shards": "all"}, timeout_s=CALL_S)
 
 
-@pytest.mark.thorough  # tests/unit/components/es/test_es_gates.py has the rules
+@pytest.mark.thorough  # tests/unit/components/es/test_gates.py has the rules
 def test_copies_stay_away_as_the_gate_says(lab: Lab, actor: EsDriver) -> None:
     set_cluster(lab, {AWARENESS: []})
     for name, (nodes, _) in INDICES.items():

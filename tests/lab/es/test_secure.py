@@ -137,7 +137,7 @@ def test_each_privilege_of_the_reader_is_needed_and_named_where_it_lacks(
 def test_what_the_reader_may_not_do_is_refused_with_the_privilege_that_it_lacks(secured: Secured) -> None:
     inventory = as_user(secured, security.READER)
     done = secured.run("es", "snapshot", "create", "--name", "three", "--yes", code=None, inventory=inventory)
-    assert "user reader may not" in done.stderr, (done.returncode, done.stdout, done.stderr)
+    assert "user reader is not allowed" in done.stderr, (done.returncode, done.stdout, done.stderr)
     assert "granted by the cluster privileges" in done.stderr
     assert done.returncode in (4, 7)
     if done.returncode == 7:

@@ -51,10 +51,10 @@ def test_a_restart_with_no_more_than_the_documented_permissions(secured: Secured
 
 def test_a_restore_leaves_the_users_out_and_says_what_the_plugin_refuses(secured: Secured) -> None:
     secured.run("es", "snapshot", "create", "--name", "one", "--global-state", "--yes")
-    assert f"without {OWN}" in secured.run("es", "snapshot", "drill", "one", "--yes").stderr
+    assert f"without the system indices {OWN}" in secured.run("es", "snapshot", "drill", "one", "--yes").stderr
     for asked in (("--index", OWN), ("--global-state",)):
         done = secured.run("es", "snapshot", "restore", "one", *asked, "--yes", code=None)
-        assert "without the administrator's certificate" in done.stderr, (asked, done.returncode, done.stderr)
+        assert "requires the admin certificate" in done.stderr, (asked, done.returncode, done.stderr)
         secured.run("jobs", "abort", "--yes", code=None)
 
 
@@ -62,4 +62,4 @@ def test_what_the_reader_may_not_do_is_refused_with_the_permission_that_it_lacks
     inventory = as_user(secured, security.READER)
     done = secured.run("es", "snapshot", "create", "--name", "two", "--yes", code=None, inventory=inventory)
     secured.run("jobs", "abort", "--yes", code=None)
-    assert "the user reader may not do this: it lacks cluster:admin/snapshot/" in done.stderr
+    assert "the user reader is not allowed to do this: it lacks cluster:admin/snapshot/" in done.stderr

@@ -74,13 +74,13 @@ def kafka(mechanisms: Sequence[str], *, metadata: int = 3) -> Handler:
     return handle
 
 
-def test_an_open_door_says_who_is_there() -> None:
+def test_a_reachable_endpoint_describes_its_server() -> None:
     with serving(elasticsearch()) as port:
         found = visit("es", port)
     assert (found.state, found.said, found.listens, found.certificate) == ("open", "version 8.19.1", True, None)
 
 
-def test_a_certificate_is_told_with_its_names_and_its_end(tmp_path: Path) -> None:
+def test_a_certificate_is_reported_with_its_names_and_expiry(tmp_path: Path) -> None:
     ca, context = certificate(tmp_path)
     with serving(elasticsearch(), tls=context) as port:
         found = visit("es", port, tls={"ca": str(ca)})
@@ -91,7 +91,7 @@ def test_a_certificate_is_told_with_its_names_and_its_end(tmp_path: Path) -> Non
     assert found.certificate.issuer
 
 
-def test_tls_against_plain_text_and_the_reverse_name_the_line(tmp_path: Path) -> None:
+def test_a_tls_mismatch_suggests_the_inventory_line(tmp_path: Path) -> None:
     ca, context = certificate(tmp_path)
     with serving(elasticsearch(), tls=context) as port:
         assert visit("es", port).change == "tls: {ca: FILE}"
@@ -100,7 +100,7 @@ def test_tls_against_plain_text_and_the_reverse_name_the_line(tmp_path: Path) ->
 
 
 @pytest.mark.parametrize("over_tls", [False, True])
-def test_the_port_of_another_system_is_told_as_such(tmp_path: Path, over_tls: bool) -> None:
+def test_the_port_of_another_system_is_identified(tmp_path: Path, over_tls: bool) -> None:
     _, context = certificate(tmp_path)
     with serving(zookeeper, tls=context if over_tls else None) as port:
         found = visit("kafka", port)
@@ -113,7 +113,7 @@ def test_a_web_server_at_kafkas_port_is_a_web_server() -> None:
         assert visit("kafka", port).said == "this is a web server"
 
 
-def test_a_web_server_that_shows_no_sign_may_be_the_right_one() -> None:
+def test_an_unidentified_web_server_may_be_the_right_one() -> None:
     with serving(answers("HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n")) as port:
         found = visit("es", port)
     assert (found.state, found.change) == ("shut", None)
@@ -130,7 +130,7 @@ def test_a_web_server_that_shows_no_sign_may_be_the_right_one() -> None:
         (False, ["PLAIN"], {"protocol": "SASL_PLAINTEXT", "sasl": {"user": "a"}}, "security.sasl.mechanism: PLAIN"),
     ],
 )
-def test_kafkas_listener_says_what_it_wants(
+def test_a_kafka_listener_reports_its_security_protocol(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     over_tls: bool,
@@ -147,7 +147,7 @@ def test_kafkas_listener_says_what_it_wants(
     assert (found.state, found.change) == ("shut" if line else "open", line), found.said
 
 
-def test_a_controllers_listener_is_no_brokers() -> None:
+def test_a_controller_listener_is_not_a_broker_listener() -> None:
     with serving(kafka([], metadata=53)) as controller, serving(kafka([])) as broker:
         assert visit("kafka", controller).said == "this is the listener of a Kafka controller"
         both = seed_instance(SeedAddress.of("kafka", f"127.0.0.1:{broker}"), {"controller_port": controller})
@@ -164,7 +164,7 @@ def doors_of(name: str, port: int, **settings: Any) -> dict[str, ProbeResult]:
     return {v.door: v for v in visits(doors.of(seed_instance(SeedAddress.of(name, f"127.0.0.1:{port}"), settings)))}
 
 
-def test_zookeepers_words_and_its_admin_server() -> None:
+def test_zookeeper_four_letter_words_and_admin_server() -> None:
     stats = json.dumps({"command": "server_stats", "version": "3.9.5-x, built on", "error": None})
     with serving(words({})) as closed, serving(http({"server_stats": stats})) as admin:
         found = doors_of("zk", closed, admin_port=admin)
@@ -188,7 +188,7 @@ SIMPLE = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
         ("ipc.RetriableException", "NameNode still not started", "open", "not started", None),
     ],
 )
-def test_what_a_namenode_throws_says_whether_we_are_in(
+def test_a_namenode_exception_shows_whether_the_login_worked(
     exception: str, text: str, state: str, said: str, change: str | None
 ) -> None:
     server = hadoop(lambda *_: error(f"org.apache.hadoop.{exception}", text))
@@ -204,7 +204,7 @@ def test_what_a_namenode_throws_says_whether_we_are_in(
 
 
 @pytest.mark.parametrize("tls", [None, {}])
-def test_a_silent_server_costs_no_more_than_its_time(tls: dict[str, str] | None) -> None:
+def test_an_unresponsive_server_fails_at_the_deadline(tls: dict[str, str] | None) -> None:
     """And nobody is told to take TLS out: a paused server says neither that it has it nor that it has not."""
     started = time.monotonic()
     with serving(silent) as port:
@@ -214,7 +214,7 @@ def test_a_silent_server_costs_no_more_than_its_time(tls: dict[str, str] | None)
     assert time.monotonic() - started < 12
 
 
-def test_nothing_listens_and_a_name_that_is_none() -> None:
+def test_a_closed_port_and_an_unresolvable_name() -> None:
     found = visits(
         port_endpoints({"port": unused_port()}, "127.0.0.1") + port_endpoints({"port": 1}, "nowhere.invalid")
     )
@@ -223,12 +223,12 @@ def test_nothing_listens_and_a_name_that_is_none() -> None:
     assert "does not resolve" in found[1].said
 
 
-def test_of_a_component_without_doors_it_is_enough_that_something_listens() -> None:
+def test_a_component_without_endpoints_needs_only_a_listening_port() -> None:
     with serving(silent) as port:
         assert visits(port_endpoints({"port": port, "other": None}, "localhost"))[0].state == "open"
 
 
-def test_a_port_is_off_on_purpose_only_where_its_server_is_up() -> None:
+def test_disabling_a_port_is_suggested_only_if_its_server_is_up() -> None:
     off = Endpoint(name="web", address="127.0.0.1", port=unused_port(), disable_setting="web_port: null")
     with serving(silent) as port:
         up = Endpoint(name="main", address="127.0.0.1", port=port)
@@ -252,5 +252,5 @@ MISMATCH = "Hostname mismatch, certificate is not valid for 'es1'."
         (Tls(), Certificate(trusted=False, problem=MISMATCH, names=("*.b",)), None),
     ],
 )
-def test_the_line_about_tls(tls: Tls | None, shown: Certificate | None, line: str | None) -> None:
+def test_the_suggested_tls_setting(tls: Tls | None, shown: Certificate | None, line: str | None) -> None:
     assert suggest_tls_setting(Endpoint(name="x", tls=tls), shown) == line

@@ -31,7 +31,7 @@ def of_ssh(host: Host) -> ProbeResult:
         return probe_all([caller], (), timeout_s=10, waiting_s=0)[0]
 
 
-def test_who_is_let_in(host: Host) -> None:
+def test_a_successful_login(host: Host) -> None:
     found = of_ssh(host)
     assert (found.state, found.login, found.name) == ("open", user(), "prod/node1"), found
 
@@ -44,13 +44,13 @@ def test_who_is_let_in(host: Host) -> None:
         ({"port": 1}, "nothing listens there", "that this is its port"),
     ],
 )
-def test_who_is_not(host: Host, ssh: dict[str, object], said: str, hint: str) -> None:
+def test_a_failed_login(host: Host, ssh: dict[str, object], said: str, hint: str) -> None:
     found = of_ssh(replace(host, ssh=replace(host.ssh, **ssh)))  # type: ignore[arg-type]
     assert found.state == "shut"
     assert said in found.said
     assert hint in (found.hint or "")
 
 
-def test_another_servers_port_that_is_sshs(host: Host) -> None:
+def test_an_ssh_port_given_for_another_server(host: Host) -> None:
     found = visit("es", SSH_PORT, address=ADDRESS)
     assert (found.state, found.said) == ("shut", "this is an sshd")

@@ -249,9 +249,8 @@ def _missing_permissions(who: str, permissions: str, where: str) -> NotAuthorise
     """Map a refusal by OpenSearch's security plugin."""
     if not permissions:
         return NotAuthorised(
-            f"{who} is not allowed to do this with any permissions: OpenSearch requires the admin "
-            f"certificate to change "
-            "or restore the security index, and to restore the global state",
+            f"{who} is not allowed to do this with any permissions: OpenSearch requires the admin certificate "
+            "to change or restore the security index, and to restore the global state",
             where=where,
             hint="Set `tls.cert` and `tls.key` to the certificate in `plugins.security.authcz.admin_dn`.",
         )

@@ -69,7 +69,7 @@ def test_a_format_that_names_no_period_is_refused(form: str) -> None:
         checked_format(form)
 
 
-def test_a_star_finds_no_name_with_a_dot() -> None:
+def test_a_wildcard_does_not_match_dot_names() -> None:
     names = [".kibana", ".ds-logs-1", "logs-1", "logs-2"]
     assert RetentionRequest(patterns=("*",), exclude=("*2",)).names(names) == ["logs-1"]
     assert RetentionRequest(patterns=(".ds-*",)).names(names) == [".ds-logs-1"]
@@ -117,13 +117,13 @@ def test_the_newest_of_each_series_stays_when_nothing_new_comes() -> None:
     assert going(indices, older_than_s=7 * DAY_S, keep=0) == ["a-1", "a-2", "b-1"]
 
 
-def test_a_managed_index_goes_by_its_whole_name_alone_and_a_write_index_never() -> None:
+def test_a_managed_index_is_selected_only_by_full_name_and_a_write_index_never() -> None:
     indices = [one("a-1", 1, managed_by="p"), one("a-2", 2, written_by="w"), one("a-3", 3, system=True)]
     assert going(indices, older_than_s=1, keep=0) == []
     assert going(indices, "a-1", "a-2", "a-3") == ["a-1"]
 
 
-def test_no_new_index_goes_in_the_place_of_an_old_one_that_stays() -> None:
+def test_a_newer_index_is_not_deleted_instead_of_a_protected_older_one() -> None:
     indices = [one("a-1", 1, managed_by="p"), one("a-2", 2), one("a-3", 3), one("a-4", 4)]
     assert going(indices, over_bytes=30) == []
     assert going(indices, over_bytes=29) == ["a-2"]
@@ -133,7 +133,7 @@ def test_the_index_of_today_stays_whatever_its_size() -> None:
     assert going([one("a-25", 26), one("a-24", 25)], over_bytes=1, keep=0) == ["a-24"]
 
 
-def test_a_copy_that_moves_counts_once_and_a_silent_node_leaves_the_size_unknown() -> None:
+def test_a_relocating_copy_counts_once_and_an_unreachable_node_leaves_the_size_unknown() -> None:
     shards = (
         Shard(index="a", shard=0, primary=True, state="RELOCATING", node="n1", relocating_to="n2"),
         Shard(index="b", shard=0, primary=True, state="STARTED", node="n3"),
@@ -145,7 +145,7 @@ def test_a_copy_that_moves_counts_once_and_a_silent_node_leaves_the_size_unknown
 
 
 @pytest.mark.parametrize(
-    ("taken", "state", "complete", "told"),
+    ("taken", "state", "complete", "description"),
     [
         (12, "SUCCESS", True, "r/s"),
         (10, "SUCCESS", True, NONE),
@@ -211,7 +211,7 @@ def test_an_alias_that_the_user_may_not_see_may_write() -> None:
     assert [name for name, facts in found.items() if facts.written_by] == ["a"]
 
 
-def test_an_index_of_a_wrong_clock_is_not_the_newest_that_stays() -> None:
+def test_a_future_dated_index_does_not_count_as_the_newest() -> None:
     wrong = DatedIndex(facts=IndexFacts(name="a-2099"), dated_at=datetime(2099, 1, 1, tzinfo=UTC))
     assert going([one("a-1", 1), one("a-2", 2), wrong], older_than_s=DAY_S) == ["a-1"]
     assert going([one("a-1", 1), one("a-2", 2), one("a-25", 26)], older_than_s=DAY_S) == ["a-1", "a-2"]
@@ -231,7 +231,7 @@ def test_a_snapshot_from_before_the_rollover_does_not_count() -> None:
 
 
 @pytest.mark.parametrize(("taken", "rules"), [(12, []), (10, ["ES_INDEX_NO_SNAPSHOT"])])
-def test_the_gate_wants_as_new_a_snapshot_as_the_plan(taken: int, rules: list[str]) -> None:
+def test_the_gate_requires_a_snapshot_as_recent_as_the_plans(taken: int, rules: list[str]) -> None:
     planned = one("a-2026.12.10", 11)
     target = steps.target(steps.DELETE, planned, RetentionRequest(patterns=("*",), only_in_snapshot=True), NOW)
     found = steps.index_obstacles(

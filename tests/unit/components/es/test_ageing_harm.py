@@ -58,7 +58,7 @@ def test_a_disk_that_nodes_share_under_different_names_counts_once() -> None:
     assert list(planned(FULL, state=cluster([890], [891], size=50))) == DAYS[:1]
 
 
-def test_disks_that_have_more_than_one_could_hold_are_two() -> None:
+def test_disks_count_separately_if_their_shards_exceed_one_disk() -> None:
     assert list(planned(FULL, state=cluster([950], [950]))) == DAYS[:2]
 
 
@@ -98,18 +98,18 @@ def test_a_copy_that_moves_does_not_fill_the_disks_twice() -> None:
         },
     ],
 )
-def test_cold_indices_do_not_go_for_a_full_hot_tier(tiers: dict[str, Any]) -> None:
+def test_cold_indices_are_not_deleted_for_a_full_hot_tier(tiers: dict[str, Any]) -> None:
     with pytest.raises(Refused, match="tiers"):
         planned(FULL, state=cluster([700], [990], on=TIERED, **tiers))
 
 
-def test_an_index_that_takes_no_disk_does_not_go_for_a_full_one() -> None:
+def test_an_index_that_uses_no_disk_space_is_not_deleted_for_space() -> None:
     state = cluster([850], [850])
     sizes = tuple(replace(s, store_bytes=0) if s.index == DAYS[0] else s for s in state.sizes or ())
     assert list(planned(FULL, state=replace(state, sizes=sizes))) == DAYS[1:2]
 
 
-def test_only_what_goes_for_the_disks_asks_them_again_and_never_before_an_older_one() -> None:
+def test_only_deletions_for_space_recheck_the_disks_and_they_run_oldest_first() -> None:
     plan = planned(replace(FULL, older_than_s=4 * 86400), state=cluster([999], [980], size=80))
     assert [(a.on_nodes, a.after) for a in plan.values()] == [((), None), (BOTH, None), (BOTH, DAYS[1])]
 
@@ -122,7 +122,7 @@ def test_space_that_is_just_being_freed_is_waited_for(used: list[int], full: boo
     assert capacity.stays_over(lambda: next(states), BOTH, 80, lambda seconds: None) is full
 
 
-def test_disks_that_do_not_come_to_rest_let_nothing_go() -> None:
+def test_nothing_is_deleted_while_disk_usage_keeps_changing() -> None:
     states = (cluster([u], [u]) for u in range(999, 800, -1))
     with pytest.raises(StateUnknown, match="still being freed"):
         capacity.stays_over(lambda: next(states), BOTH, 80, lambda seconds: None)
@@ -138,7 +138,7 @@ def test_a_clock_that_differs_from_the_clusters_is_refused(days: int) -> None:
         dates.require_same_time(NOW + timedelta(days=days), NOW)
 
 
-def test_an_index_that_was_made_on_its_day_is_not_ahead_though_all_clocks_went_back() -> None:
+def test_an_index_created_on_its_date_is_not_future_dated_after_clocks_go_back() -> None:
     made = IndexFacts(name="logs-2027.03.01", created_at=datetime(2027, 3, 1, tzinfo=UTC))
     assert planned(AHEAD, DAYS[-1], made) == {}
 

@@ -14,7 +14,7 @@ def snapshot(day: int, *indices: str, state: str = "SUCCESS") -> Snapshot:
     return Snapshot(name=f"s{day}", state=state, started_at=datetime(2026, 11, day, tzinfo=UTC), indices=indices)
 
 
-def test_it_is_read_as_far_back_as_the_newest_good_one_with_each_index() -> None:
+def test_snapshots_are_read_back_to_the_newest_good_one_of_each_index() -> None:
     found = [snapshot(9, "orders"), snapshot(8, "orders", "logs", state="PARTIAL")]
     assert is_coverage_settled(found, [ORDERS])
     assert not is_coverage_settled(found, [ORDERS, LOGS])
@@ -22,12 +22,12 @@ def test_it_is_read_as_far_back_as_the_newest_good_one_with_each_index() -> None
     assert not is_coverage_settled([snapshot(8, state="FAILED")], [])
 
 
-def test_an_index_that_is_younger_than_what_was_read_is_not_looked_for_in_older_ones() -> None:
+def test_a_new_index_is_not_searched_for_in_older_snapshots() -> None:
     new = Index(name="new", created_at=datetime(2026, 11, 10, tzinfo=UTC))
     assert is_coverage_settled([snapshot(9, "orders")], [ORDERS, new])
 
 
-def test_of_two_repositories_the_newest_counts_and_one_that_does_not_tell_has_all() -> None:
+def test_the_newest_snapshot_of_any_repository_counts_and_no_index_list_means_all() -> None:
     told = Repository(name="a", snapshots=(snapshot(9, "orders"), snapshot(5, "orders", "logs")))
     silent = Repository(
         name="b", snapshots=(Snapshot(name="x", state="SUCCESS", started_at=datetime(2026, 11, 7, tzinfo=UTC)),)
@@ -36,7 +36,7 @@ def test_of_two_repositories_the_newest_counts_and_one_that_does_not_tell_has_al
     assert {i: (r.name, s.name) for i, (r, s) in held.items()} == {"orders": ("a", "s9"), "logs": ("b", "x")}
 
 
-def test_what_elasticsearch_keeps_for_itself_is_missed_by_nobody() -> None:
+def test_system_indices_are_not_reported_as_missing() -> None:
     names = (".kibana_1", ".ds-.logs-deprecation-000001", ".ds-logs-web-000001", "orders")
     mounted = Index(name="archive", from_snapshot=True)
     assert [i.name for i in user_indices([*(Index(name=n) for n in names), mounted])] == [

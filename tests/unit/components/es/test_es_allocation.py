@@ -13,7 +13,7 @@ from tests.support.es.states import WATERMARKS, cluster, copies
 HOT, WARM = ("data_hot",), ("data_warm",)
 
 
-def test_a_copy_on_its_way_to_another_zone_is_not_counted_in_both() -> None:
+def test_a_copy_relocating_between_zones_counts_in_only_one() -> None:
     """The primary goes from zone a to b, and the replica is to go from b to a."""
     zones = {"hot1": "a", "hot2": "b", "warm1": "a", "warm2": "b"}
     state = cluster(
@@ -29,7 +29,7 @@ def test_a_copy_on_its_way_to_another_zone_is_not_counted_in_both() -> None:
     assert check_of(replace(state, members=members), "ES_ALLOCATION_CONFLICT").severity is Severity.OK
 
 
-def test_thousands_of_indices_that_wait_for_their_move_are_judged_in_seconds() -> None:
+def test_thousands_of_waiting_indices_are_evaluated_quickly() -> None:
     hot, warm = ([f"{tier}{n}" for n in range(40)] for tier in ("hot", "warm"))
     shards = [c for i in range(1000) for n in range(10) for c in copies(f"logs-{i}", n, [hot[n], hot[n + 9]])]
     state = replace(

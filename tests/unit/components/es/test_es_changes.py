@@ -196,7 +196,7 @@ def test_settings(name: str, server: Server, acting: EsDriver, monkeypatch: pyte
     assert server.sent == sent
 
 
-def test_the_ledger_has_the_former_value_before_allocation_is_changed(server: Server, acting: EsDriver) -> None:
+def test_the_previous_value_is_recorded_before_allocation_is_changed(server: Server, acting: EsDriver) -> None:
     noted = []
 
     def borrow(object: str, key: str, *, previous: str | None, value: str | None) -> None:
@@ -209,7 +209,7 @@ def test_the_ledger_has_the_former_value_before_allocation_is_changed(server: Se
 
 
 @pytest.mark.parametrize(("now", "sent"), [("primaries", [{"persistent": {ENABLE: "all"}}]), ("none", []), ("all", [])])
-def test_a_setting_is_put_back_unless_somebody_else_has_changed_it(
+def test_a_setting_is_restored_unless_somebody_else_has_changed_it(
     now: str, sent: list[Any], server: Server, acting: EsDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(ANSWERS, "/_cluster/settings", {"persistent": {ENABLE: now}})
@@ -308,7 +308,7 @@ def test_snapshots(name: str, server: Server, node: Node) -> None:
     assert server.sent == sent
 
 
-def test_a_restore_of_opensearch_leaves_out_what_it_does_not_know(server: Server, node: Node) -> None:
+def test_an_opensearch_restore_omits_unsupported_parameters(server: Server, node: Node) -> None:
     server.unknown = "feature_states"
     restore.begin_renamed(node, beside("new-"))
     first, second = (body for *_, body in server.sent)
@@ -333,14 +333,14 @@ def test_a_restored_copy_is_deleted_once_another_snapshot_has_ended(server: Serv
     assert [(method, path) for method, path, *_ in server.sent] == [("DELETE", "/drill-orders")] * 2
 
 
-def test_a_mark_is_an_empty_snapshot(server: Server, node: Node) -> None:
+def test_a_marker_is_an_empty_snapshot(server: Server, node: Node) -> None:
     EsRepository("s 3", lambda: node)._put_mark("mark-1", {"of": "n1"})
     ((method, path, params, body),) = server.sent
     assert (method, path, params) == ("PUT", f"{REPOSITORY}/mark-1", {"wait_for_completion": "true"})
     assert (body["indices"], body["feature_states"], body["metadata"]) == ("-*", ["none"], {"bdops": {"of": "n1"}})
 
 
-def test_the_board(server: Server, node: Node) -> None:
+def test_the_job_marker_requests(server: Server, node: Node) -> None:
     board = NoteJobMarker(lambda: nullcontext(TemplateStore(node)))
     owner = LeaseOwner(job="j", command="restart", by="me")
     assert board.post(owner, must=True) is None
@@ -351,7 +351,7 @@ def test_the_board(server: Server, node: Node) -> None:
     assert server.sent == [("PUT", path, {"create": "true"}, body), ("DELETE", path, {}, None)]
 
 
-def test_what_is_gone_is_deleted_and_what_is_refused_is_told(server: Server, node: Node) -> None:
+def test_deleting_a_missing_object_succeeds_and_a_refusal_is_reported(server: Server, node: Node) -> None:
     server.refuse = "_snapshot"
     vault = EsRepository("s 3", lambda: node)
     vault._delete_one("n1")

@@ -89,34 +89,34 @@ def test_an_address_that_does_not_resolve_says_so() -> None:
         Node(one).get("_cluster/health", timeout_s=5)
 
 
-def test_a_half_open_port_costs_the_deadline_and_no_more() -> None:
+def test_a_half_open_port_fails_at_the_deadline() -> None:
     with serving(silent) as port:
         started = time.monotonic()
-        assert "no answer within" in error(Unreachable, port, timeout_s=0.5).message
+        assert "no response within" in error(Unreachable, port, timeout_s=0.5).message
         assert time.monotonic() - started < 2
 
 
 @pytest.mark.parametrize("noise", ["SSH-2.0-OpenSSH_9.2\r\n", "\x00\x01\x02garbage\r\n\r\n", "ES\x00\x00\x00\x00"])
-def test_a_server_that_does_not_speak_http_is_told_as_such(noise: str) -> None:
+def test_a_server_that_does_not_use_http_is_reported(noise: str) -> None:
     with serving(answers(noise)) as port:
-        assert "does not answer as Elasticsearch does" in error(Unreachable, port).message
+        assert "does not respond like Elasticsearch" in error(Unreachable, port).message
 
 
 @pytest.mark.parametrize("body", ["", "[1, 2]", '"green"', "{"])
-def test_an_answer_that_is_no_json_object_is_not_elasticsearch(body: str) -> None:
+def test_a_response_that_is_not_a_json_object_is_not_elasticsearch(body: str) -> None:
     with serving(http(body)) as port:
-        assert "does not answer as Elasticsearch does" in error(Unreachable, port).message
+        assert "does not respond like Elasticsearch" in error(Unreachable, port).message
 
 
 @pytest.mark.parametrize(
     ("lacks", "words"),
     [
-        ("cluster:monitor/health", "the user bdops may not do this: it lacks cluster:monitor/health"),
+        ("cluster:monitor/health", "the user bdops is not allowed to do this: it lacks cluster:monitor/health"),
         ("indices:monitor/stats, indices:admin/get", "it lacks indices:monitor/stats, indices:admin/get"),
-        ("", "without the administrator's certificate"),
+        ("", "the security index, and to restore the global state"),
     ],
 )
-def test_what_a_user_of_opensearch_lacks_is_told_without_the_rest(tmp_path: Path, lacks: str, words: str) -> None:
+def test_an_opensearch_refusal_names_only_the_missing_permissions(tmp_path: Path, lacks: str, words: str) -> None:
     user = "User [name=bdops, backend_roles=[], requestedTenant=null]"
     body = json.dumps({"error": {"type": "security_exception", "reason": f"no permissions for [{lacks}] and {user}"}})
     with serving(http(body, "403 Forbidden")) as port:
@@ -159,7 +159,7 @@ def test_an_api_key_goes_before_a_password(tmp_path: Path) -> None:
     assert b"Basic" not in seen[0]
 
 
-def test_who_is_refused_is_who_was_shown(tmp_path: Path) -> None:
+def test_a_refusal_names_the_credentials_that_were_sent(tmp_path: Path) -> None:
     """A user of the cluster's level stays in the settings of a node that has a key, or no password."""
     secret = a_secret(tmp_path)
     with serving(http("{}", "401 Unauthorized")) as port:
@@ -172,7 +172,7 @@ def test_a_login_that_the_inventory_lacks_is_asked_for() -> None:
         assert "the inventory has none" in error(NotAuthorised, port).message
 
 
-def test_a_missing_privilege_is_told_with_elasticsearchs_reason(tmp_path: Path) -> None:
+def test_a_missing_privilege_is_reported_with_the_servers_reason(tmp_path: Path) -> None:
     secret = tmp_path / "password"
     secret.write_text("x\n")
     secret.chmod(0o600)
@@ -190,7 +190,7 @@ def test_an_error_status_is_unknown_with_the_servers_reason() -> None:
 
 def test_tls_against_plaintext_says_that_the_server_has_no_tls() -> None:
     with serving(http("{}")) as port:
-        assert "does not speak TLS" in error(Unreachable, port, scheme="https", verify=False).message
+        assert "does not use TLS" in error(Unreachable, port, scheme="https", verify=False).message
 
 
 def test_plaintext_against_tls_says_that_the_server_may_expect_tls(tmp_path: Path) -> None:
@@ -200,7 +200,7 @@ def test_plaintext_against_tls_says_that_the_server_may_expect_tls(tmp_path: Pat
     assert "TLS" in found.message or "not HTTP" in found.message
 
 
-def test_a_certificate_of_an_unknown_authority_is_refused_and_of_a_known_one_taken(tmp_path: Path) -> None:
+def test_only_a_certificate_of_a_known_authority_is_accepted(tmp_path: Path) -> None:
     ca, context = certificate(tmp_path)
     with serving(http('{"status": "green"}'), tls=context) as port:
         assert "not trusted" in error(Unreachable, port, scheme="https").message
@@ -226,13 +226,13 @@ def test_only_the_authority_that_is_named_is_trusted(tmp_path: Path) -> None:
         assert "not trusted" in error(Unreachable, port, tls=Tls(ca=str(other))).message
 
 
-def test_a_ca_file_that_is_not_there_is_a_configuration_error() -> None:
+def test_a_missing_ca_file_is_a_configuration_error() -> None:
     with pytest.raises(ConfigError, match="TLS files /nowhere"):
         Node(instance(9200, scheme="https", ca="/nowhere/ca.pem"))
 
 
 @pytest.mark.parametrize("handler", [silent, drips, answers("garbage\r\n\r\n"), http("{}"), http('{"nodes": 7}')])
-def test_the_reader_is_back_in_time_and_knows_nothing(handler) -> None:
+def test_the_collector_returns_an_unknown_state_at_its_deadline(handler) -> None:
     with serving(handler) as port:
         started = time.monotonic()
         found = read_state(deployment(instance(port)), timeout_s=1.0)
@@ -244,7 +244,7 @@ def test_the_reader_is_back_in_time_and_knows_nothing(handler) -> None:
     assert found.unread["health"]
 
 
-def test_only_what_is_wanted_is_asked_for() -> None:
+def test_only_the_requested_fields_are_collected() -> None:
     seen: Requests = []
     answer = json.dumps({"master_node": "id", "nodes": {"id": {"name": "node1"}}})
     with serving(http(answer, seen=seen)) as port:
@@ -262,12 +262,12 @@ def test_one_server_that_hangs_does_not_hide_why_the_other_failed() -> None:
         found = read_state(deployment(instance(port), instance(free_port(), "node2")), timeout_s=1.0)
     assert found.servers is not None
     errors = {s.name: s.error or "" for s in found.servers}
-    assert "no answer within" in errors["node1"]
+    assert "no response within" in errors["node1"]
     assert "connection refused" in errors["node2"]
     assert set(found.unread) >= {"servers/node1", "servers/node2", "health", "shards"}
 
 
-def test_a_secret_that_cannot_be_had_is_that_nodes_error_and_not_a_crash() -> None:
+def test_an_unavailable_secret_is_reported_as_the_nodes_error() -> None:
     bad = instance(9200, user="bdops", password=SecretRef(file="/nowhere/password"))
     found = read_state(deployment(bad), timeout_s=1.0)
     assert found.servers is not None
@@ -291,7 +291,7 @@ def test_copies_of_one_shard_are_asked_about_once() -> None:
     assert len(select_for_explanation([unassigned("a", 0)] * 5, 10)) == 1
 
 
-def test_a_dripping_body_costs_the_deadline_and_no_more() -> None:
+def test_a_slow_body_fails_at_the_deadline() -> None:
     def drip(connection: socket.socket) -> None:
         connection.recv(65536)
         connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: 600\r\n\r\n")
@@ -301,7 +301,7 @@ def test_a_dripping_body_costs_the_deadline_and_no_more() -> None:
 
     with serving(drip) as port:
         started = time.monotonic()
-        assert "no answer within" in error(Unreachable, port, timeout_s=0.5).message
+        assert "no response within" in error(Unreachable, port, timeout_s=0.5).message
         assert time.monotonic() - started < 15
 
 
@@ -320,7 +320,7 @@ def test_an_oversized_response_is_refused(length: bytes, monkeypatch: pytest.Mon
 
 def test_a_deeply_nested_response_is_not_elasticsearch() -> None:
     with serving(http("[" * 200_000)) as port:
-        assert "does not answer as Elasticsearch does" in error(Unreachable, port, timeout_s=30).message
+        assert "does not respond like Elasticsearch" in error(Unreachable, port, timeout_s=30).message
 
 
 BLOCK = "blocked by: [FORBIDDEN/6/cluster read-only (api)];"

@@ -119,7 +119,7 @@ CASES: dict[str, tuple[EsState, Sequence[str], set[str], str]] = {
         ),
         ["node1"],
         {"ES_DRAIN_NO_NODE"},
-        "it belongs on nodes of data_warm",
+        "belongs on data_warm nodes",
     ),
     "each node may have one shard of the index and has it": (
         cluster(shards=[*copies("logs", 0, ["node1"]), *copies("logs", 1, ["node2"])], indices=[PER_NODE]),
@@ -200,20 +200,20 @@ CASES: dict[str, tuple[EsState, Sequence[str], set[str], str]] = {
         cluster(["node1", "node2"], WITHOUT_REPLICA, shutdowns=(Shutdown(id="2", node="node2", type="REMOVE"),)),
         ["node1"],
         {"ES_DRAIN_NO_NODE"},
-        "node2 is to be shut down",
+        "node2 is marked for shutdown",
     ),
     "the other nodes are still to be upgraded": (
         of_versions(cluster(shards=WITHOUT_REPLICA), node1="9.1.0", node2="8.19.2", node3="8.19.2"),
         ["node1"],
         {"ES_DRAIN_NO_NODE"},
-        "node2 is of an older version than node1",
+        "node2 runs an older version than node1",
     ),
     "a search replica goes to another search node": (SEARCHING, ["search1"], set(), ""),
     "a search replica goes to no data node": (
         SEARCHING,
         ["search1", "search2"],
         {"ES_DRAIN_NO_NODE"},
-        "node1 has not the role search",
+        "node1 does not have the search role",
     ),
     "a node that is down is not empty": (
         cluster({"node1": GONE, "node2": UP, "node3": UP}, copies("logs", 0, [None])),
@@ -225,13 +225,13 @@ CASES: dict[str, tuple[EsState, Sequence[str], set[str], str]] = {
         cluster(shards=copies("logs", 0, [None])),
         ["node1"],
         {"ES_DRAIN_LOST"},
-        "no copy works",
+        "no copy is active",
     ),
     "an index that version 6 closed has no copies that could move": (
         cluster(shards=LOGS, indices=[Index(name="logs", replicas=1), Index(name="old", open=False)]),
         ["node1"],
         {"ES_DRAIN_LOST"},
-        "no copy works",
+        "no copy is active",
     ),
     "nobody told where the shards are": (
         cluster(shards=None or (), members=None),
@@ -243,7 +243,7 @@ CASES: dict[str, tuple[EsState, Sequence[str], set[str], str]] = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_a_drain_that_cannot_end_is_refused_with_the_rule(case: str) -> None:
+def test_a_drain_that_cannot_finish_is_refused_with_the_rule(case: str) -> None:
     state, nodes, rules, words = CASES[case]
     found = drain_obstacles(state, nodes)
     assert {r.rule for r in found} == rules
@@ -254,7 +254,7 @@ def test_every_rule_of_a_drain_is_shown_by_a_case() -> None:
     assert {rule for _, _, rules, _ in CASES.values() for rule in rules} == set(RULES)
 
 
-def test_what_is_on_its_way_to_another_node_has_a_place() -> None:
+def test_a_relocating_shard_does_not_block_a_drain() -> None:
     moving = copies("logs", 0, ["node1", "node2"], state="RELOCATING", relocating_to="node3")
     assert drain_obstacles(cluster(shards=moving, settings=SWITCHED_OFF), ["node1"]) == ()
 
@@ -263,11 +263,11 @@ def test_what_is_on_its_way_to_another_node_has_a_place() -> None:
     ("before", "nodes", "after"),
     [(None, ["a"], "a"), ("", ["a"], "a"), ("b, c", ["a", "b"], "b,c,a")],
 )
-def test_an_exclusion_is_added_to_what_is_there(before: str | None, nodes: list[str], after: str) -> None:
+def test_an_exclusion_is_added_to_the_existing_ones(before: str | None, nodes: list[str], after: str) -> None:
     assert add_names(before, nodes) == after
 
 
-def test_what_others_have_excluded_meanwhile_stays() -> None:
+def test_exclusions_added_by_others_are_kept() -> None:
     loan = Override(component="es", object="cluster", key="persistent/x", previous="a", value="a,b")
     assert restored("a,b,c", loan) == "a,c"
     assert restored(None, loan) is None
@@ -315,7 +315,7 @@ def test_a_shard_that_a_snapshot_holds_is_waited_for(monkeypatch: pytest.MonkeyP
     assert carried_out(monkeypatch, "drain", [FULL, *[writing] * 5, EMPTY])[0] == 7
 
 
-def test_a_drain_that_no_rule_holds_up_says_how_to_try_again(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_stalled_drain_without_a_blocking_rule_says_how_to_retry(monkeypatch: pytest.MonkeyPatch) -> None:
     excluded = replace(FULL, settings=ClusterSettings(defaults=WATERMARKS, persistent={EXCLUDE: "node1"}))
     with pytest.raises(OperationFailed, match=r"logs\[0\] primary: no") as stopped:
         carried_out(monkeypatch, "drain", [FULL, excluded])
@@ -323,7 +323,7 @@ def test_a_drain_that_no_rule_holds_up_says_how_to_try_again(monkeypatch: pytest
 
 
 def test_a_drain_whose_exclusion_is_gone_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
-    with pytest.raises(OperationFailed, match="node1 is not excluded any more"):
+    with pytest.raises(OperationFailed, match="no longer excludes node1"):
         carried_out(monkeypatch, "drain", [FULL])
 
 
@@ -341,7 +341,7 @@ def against_the_stop(state: EsState, *nodes: str) -> set[str]:
     return {reason.rule for reason in evaluate(gate_facts(stop.emptied(state, names)), names).reasons}
 
 
-def test_the_plan_holds_against_a_stop_only_what_the_drain_does_not_mend() -> None:
+def test_the_plan_reports_only_stop_risks_that_the_drain_does_not_remove() -> None:
     assert {reason.rule for reason in evaluate(gate_facts(FULL), [instance("node1")]).reasons} == {"ES_NO_REPLICA"}
     assert against_the_stop(FULL, "node1") == set()
     assert against_the_stop(FULL, "node1", "node2") == {"ES_QUORUM"}
@@ -359,9 +359,9 @@ def test_all_are_drained_before_the_first_stops_and_the_elected_master_is_last()
     ("state", "words"),
     [
         (FULL, "2 of 3 votes are left (node2, node3), and 2 are needed"),
-        (cluster([*NODES, "node4"], voting=NODES), "3 are left, and Elasticsearch shares the votes"),
+        (cluster([*NODES, "node4"], voting=NODES), "3 are left, and Elasticsearch adjusts the voting configuration"),
         (cluster([*NODES, "node4"], coordination=Coordination(voting=NODES, minimum=3)), "set that to 2"),
-        (FULL, "the exclusion is taken back"),
+        (FULL, "the exclusion is removed"),
         (cluster(settings=ClusterSettings(persistent={EXCLUDE: "node1"})), "stays so until `bdops es undrain node1`"),
     ],
 )
@@ -369,7 +369,7 @@ def test_the_plan_says_what_becomes_of_vote_and_exclusion(state: EsState, words:
     assert words in stop.targets(state, [instance("node1")])[-1].note
 
 
-def test_nothing_is_said_of_votes_for_a_node_without_one() -> None:
+def test_the_plan_does_not_mention_votes_for_a_non_voter() -> None:
     assert "master" not in stop.targets(cluster(roles={"node3": ("data",)}), [instance("node3")])[-1].note
 
 
@@ -409,7 +409,7 @@ def test_an_undo_leaves_an_exclusion_that_was_there_before() -> None:
     assert [one.acts for one in exclusion.undo_targets(state, [blind])] == [()]
 
 
-def test_a_drain_is_not_waited_for_without_end_when_no_master_answers(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_drain_times_out_when_no_master_responds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(progress_timeout, "PROGRESS_TIMEOUT_S", 0.0)
     blind = replace(FULL, shards=None, unread={"shards": "no master"})
     with pytest.raises(StateUnknown, match="no master"):

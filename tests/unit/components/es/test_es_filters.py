@@ -43,12 +43,12 @@ CASES: dict[str, tuple[Member, str, str, bool | None]] = {
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_filter_is_matched_or_it_cannot_be_told(name: str) -> None:
+def test_a_filter_matches_or_is_unknown(name: str) -> None:
     member, attribute, value, expected = CASES[name]
     assert filter_matches(member, attribute, value) is expected
 
 
-def test_of_require_every_value_must_match_but_one_address_will_do() -> None:
+def test_require_needs_every_value_but_only_one_address() -> None:
     assert filter_matches(NODE, "_name", "data-3,data-*", every=True) is True
     assert filter_matches(NODE, "_name", "data-3,data-4", every=True) is False
     assert filter_matches(NODE, "_ip", "10.0.0.3,10.0.0.4", every=True) is True

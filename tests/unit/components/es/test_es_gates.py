@@ -44,13 +44,13 @@ def with_server(state: EsState, name: str, **changed: Any) -> EsState:
     return replace(state, servers=tuple(replace(s, **changed) if s.name == name else s for s in state.servers))
 
 
-def test_one_node_of_a_whole_cluster_may_go_and_two_masters_of_three_may_not() -> None:
+def test_one_node_of_a_healthy_cluster_may_stop_but_not_two_of_three_masters() -> None:
     state = cluster(shards=copies("logs", 0, THREE))
     assert verdict(state, "node1") == ("ok", set())
     assert verdict(state, "node1", "node2") == ("refuse", {"ES_QUORUM"})
 
 
-def test_both_copies_of_a_shard_never_go_together() -> None:
+def test_both_copies_of_a_shard_never_stop_together() -> None:
     state = cluster(("d1", "d2", "d3", "m1"), copies("logs", 0, ("d1", "d2")), voting=("m1", "m2", "m3"))
     assert verdict(state, "d1", "d2") == ("refuse", {"ES_LAST_COPY"})
     assert verdict(state, "d1", "d3") == ("ok", set())
@@ -277,7 +277,7 @@ TABLE: dict[str, tuple[EsState, tuple[str, ...], str, set[str]]] = {
 
 
 @pytest.mark.parametrize("name", TABLE)
-def test_a_state_is_judged_by_its_rules(name: str) -> None:
+def test_a_state_triggers_the_expected_rules(name: str) -> None:
     state, candidates, expected, rules = TABLE[name]
     assert verdict(state, *candidates) == (expected, rules)
 
@@ -289,7 +289,7 @@ def test_a_state_is_judged_by_its_rules(name: str) -> None:
         *("servers", "health", "settings"),
     ],
 )
-def test_a_missing_reading_is_unknown_for_whoever_is_not_known_to_be_down(reading: str) -> None:
+def test_a_missing_field_is_unknown_unless_the_node_is_known_to_be_down(reading: str) -> None:
     whole = cluster({"node1": UP, "node2": UP, "node3": GONE})
     state = replace(whole, unread={reading: "no answer"}, **{reading: None})
     answer = evaluate(gate_facts(state), [instance("node1")])
@@ -304,7 +304,7 @@ def test_every_rule_is_shown_by_a_state() -> None:
     assert shown | {"ES_READING", "ES_DOWN_WITH_DATA"} == set(RULES)
 
 
-def test_what_an_operator_may_accept_is_narrow() -> None:
+def test_only_a_few_rules_can_be_accepted() -> None:
     accepted = set()
     for state, candidates, _, rules in TABLE.values():
         answer = evaluate(gate_facts(state), [instance(n) for n in candidates], accepted=rules)
@@ -335,7 +335,7 @@ def test_the_numbers_and_objects_are_named() -> None:
     assert reason.harm == "1 of 2 copies started"
 
 
-def test_a_saved_state_is_judged_as_the_live_one(tmp_path: Path) -> None:
+def test_a_saved_state_gives_the_same_result_as_the_live_one(tmp_path: Path) -> None:
     state = load_state(Path(__file__).parent / "data" / "healthy.json", {"es": EsState})
     assert verdict(state, "node1") == ("ok", set())
     assert verdict(state, "node1", "node3") == ("refuse", {"ES_LAST_COPY", "ES_QUORUM"})
@@ -343,7 +343,7 @@ def test_a_saved_state_is_judged_as_the_live_one(tmp_path: Path) -> None:
     assert gate_facts(load_state(tmp_path / "again.json", {"es": EsState})) == gate_facts(state)
 
 
-def test_a_rack_may_go_as_a_whole_when_awareness_put_a_copy_in_another() -> None:
+def test_a_rack_may_stop_when_awareness_put_a_copy_in_another() -> None:
     racks = {f"d{i}": f"r{i % 3}" for i in range(12)}
     nodes = sorted(racks, key=lambda n: (racks[n], n))
     shards = [s for i in range(100) for s in copies("logs", i, (f"d{i % 12}", f"d{(i + 1) % 12}"))]
@@ -354,7 +354,7 @@ def test_a_rack_may_go_as_a_whole_when_awareness_put_a_copy_in_another() -> None
     assert verdict(state, *(n for n in nodes if racks[n] == "r1"))[0] == "ok"
 
 
-def test_a_hundred_thousand_shards_are_judged_in_seconds() -> None:
+def test_a_hundred_thousand_shards_are_evaluated_quickly() -> None:
     nodes = [f"d{i}" for i in range(300)]
     shards = [s for i in range(50_000) for s in copies("big", i, (nodes[i % 300], nodes[i * 7 % 299]))]
     state = replace(
@@ -388,7 +388,7 @@ def clusters(draw: st.DrawFn, *, all_up: bool = False) -> tuple[EsState, dict[st
 
 
 @given(clusters(), st.sets(st.sampled_from(NAMES), min_size=1), st.booleans())
-def test_what_is_judged_ok_takes_no_last_copy_and_no_majority(
+def test_an_allowed_stop_never_takes_a_last_copy_or_the_majority(
     made: tuple[EsState, dict[str, str]], chosen: set[str], daring: bool
 ) -> None:
     state, status = made
@@ -409,7 +409,7 @@ def test_what_is_judged_ok_takes_no_last_copy_and_no_majority(
 
 
 @given(clusters(all_up=True), st.sets(st.sampled_from(NAMES), min_size=1))
-def test_in_a_whole_cluster_all_that_is_safe_is_allowed(made: tuple[EsState, dict[str, str]], chosen: set[str]) -> None:
+def test_a_healthy_cluster_allows_every_safe_stop(made: tuple[EsState, dict[str, str]], chosen: set[str]) -> None:
     state, _ = made
     voters = set(state.coordination.voting) if state.coordination else set()
     safe = not voters & chosen or len(voters - chosen) * 2 > len(voters)

@@ -24,6 +24,6 @@ def test_lengths_over_127_take_two_bytes() -> None:
     assert b"\x01\x01k\x00\xc8\x01" + b"x" * 200 in found
 
 
-def test_every_fault_says_what_shows_it() -> None:
+def test_every_fault_names_the_checks_that_detect_it() -> None:
     assert all(fault.shows for fault in FAULTS)
     assert len({fault.name for fault in FAULTS}) == len(FAULTS)

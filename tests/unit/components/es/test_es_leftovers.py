@@ -20,11 +20,11 @@ def published(**changed: Any) -> EsState:
     return replace(state, members=tuple(members))
 
 
-def test_a_cluster_without_leftovers_has_none() -> None:
+def test_a_clean_cluster_has_no_stale_settings() -> None:
     assert stale_settings(cluster()) == ()
 
 
-def test_every_kind_is_named_with_its_level_and_whether_it_may_be_removed_blindly() -> None:
+def test_each_stale_setting_has_its_level_and_whether_removal_is_safe() -> None:
     state = published(
         settings=ClusterSettings(
             defaults={**WATERMARKS, "cluster.routing.rebalance.enable": "none"},

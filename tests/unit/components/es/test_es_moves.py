@@ -61,7 +61,7 @@ def step_of(target: Target) -> Step:
     ],
     ids=["waiting", "moving", "done", "moved by others", "another copy came", "deleted"],
 )
-def test_how_far_a_move_has_come_is_seen_from_where_the_copies_are(shards: Sequence[Shard], phase: str) -> None:
+def test_move_progress_is_derived_from_shard_locations(shards: Sequence[Shard], phase: str) -> None:
     (stand,) = move_progress(cluster(shards=shards), [MOVED])
     assert stand.phase == phase
 
@@ -92,7 +92,7 @@ def test_the_gate_of_a_batch(case: str) -> None:
     assert {reason.rule for reason in move_obstacles(state, [MOVED], [MOVED])} == rules
 
 
-def test_a_node_that_grows_must_have_room_for_all_that_comes_and_others_need_not() -> None:
+def test_only_a_growing_node_needs_room_for_all_incoming_shards() -> None:
     # 1,000 bytes, 900 of them free, 150 to be kept free.
     large = replace(MOVED, size_bytes=751)
     found = move_obstacles(cluster(shards=WAITING), [large], [large])
@@ -108,7 +108,7 @@ def test_every_rule_of_the_gate_is_shown_by_a_case() -> None:
     )
 
 
-def test_batches_come_large_ones_first_and_what_a_pause_undid_goes_again() -> None:
+def test_large_moves_run_first_and_moves_undone_during_a_pause_are_repeated() -> None:
     many = [replace(MOVED, shard=n, size_bytes=n) for n in range(BATCH_MOVES + 1)]
     first, second, again = targets("prod", many, slots=2)
     sizes = [[move.size_bytes for move in step_arguments(t, Batch).moves] for t in (first, second)]
@@ -117,7 +117,7 @@ def test_batches_come_large_ones_first_and_what_a_pause_undid_goes_again() -> No
     assert len(targets("prod", many[:1], slots=2)) == 1
 
 
-def test_the_way_back_takes_what_has_come_and_the_threshold() -> None:
+def test_undo_reverses_completed_moves_and_restores_the_threshold() -> None:
     other = replace(MOVED, index="other")
     raised = Threshold(value="2", previous=None)
     steps = [step_of(target) for target in targets("prod", [MOVED, other], slots=3, threshold=raised)]
@@ -167,21 +167,21 @@ def test_no_more_shards_begin_than_there_are_slots() -> None:
     assert found.begun == [MOVED]
 
 
-def test_a_shard_that_a_snapshot_is_written_of_stays_until_that_is_over() -> None:
+def test_a_shard_does_not_move_until_its_snapshot_ends() -> None:
     held = cluster(shards=WAITING, running_snapshots=(snapshot_of("logs[0]", "node1"),))
     found = Cluster(cluster(), held, held, cluster(shards=DONE))
     found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
     assert not found.begun
 
 
-def test_what_the_cluster_refuses_for_long_ends_the_step_with_the_rule(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_persistent_refusal_fails_the_step_with_the_rule(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
     found = Cluster(cluster(shards=WAITING), refuses={MOVED: "filter: no"})
     with pytest.raises(OperationFailed, match=r"logs\[0\] to node3: filter: no"):
         found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
 
 
-def test_a_node_that_is_gone_does_not_keep_shards_from_others(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_node_does_not_block_moves_between_other_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
     """Elasticsearch answers 400 to the whole request: `failed to resolve [node9], no matching nodes`."""
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
     lost = replace(MOVED, index="more", source="node2", target="node9")
@@ -210,7 +210,7 @@ def test_a_plan_that_elasticsearch_would_undo_is_refused_unless_the_threshold_is
     assert move_obstacles(cluster(shards=WAITING, settings=raised), [MOVED], [MOVED], stays_from=2.5) == ()
 
 
-def test_a_copy_that_went_with_its_node_is_not_taken_for_deleted(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_copy_lost_with_its_node_is_not_treated_as_deleted(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
     found = Cluster(cluster(["node2", "node3"], copies("logs", 0, ["node2", None])))
     with pytest.raises(OperationFailed, match="node1 is not in the cluster"):
@@ -226,14 +226,14 @@ def test_a_shard_does_not_move_while_a_copy_of_it_is_being_built(monkeypatch: py
     assert not found.begun
 
 
-def test_bytes_that_have_come_count_also_when_the_next_answer_is_missing() -> None:
+def test_transferred_bytes_count_when_the_next_response_is_missing() -> None:
     answers: list[dict[Arrival, int]] = [{}, {("logs", 0, "node3"): 40}]
     meter = Meter(lambda indices: answers.pop())
     left: list[tuple[Arrival, int]] = [(("logs", 0, "node3"), 100), (("logs", 1, None), 7)]
     assert [meter.left_bytes(left), meter.left_bytes(left)] == [67, 67]
 
 
-def test_saved_moves_are_held_against_the_cluster() -> None:
+def test_saved_moves_are_validated_against_the_cluster() -> None:
     steps = [step_of(t) for t in targets("prod", [MOVED], slots=1, threshold=Threshold(value="2", previous=None))]
 
     def words(shards: Sequence[Shard], **changes: Any) -> list[str]:
@@ -242,7 +242,7 @@ def test_saved_moves_are_held_against_the_cluster() -> None:
 
     assert words(WAITING) == []
     for shards in (MOVING, DONE, []):
-        assert words(shards) == ["logs[0] cannot go from node1 to node3 any more: its copies have changed"]
+        assert words(shards) == ["logs[0] can no longer move from node1 to node3: its copies have changed"]
     large = ShardSize(index="logs", shard=0, node="node1", docs=1, store_bytes=2 << 30)
     assert words(WAITING, sizes=(large,)) == ["the moves copy 2.0 GiB now, and the plan says 100 B"]
     assert words(WAITING, settings=ClusterSettings(persistent={THRESHOLD: "3"})) == [f"{THRESHOLD} is 3 now"]
@@ -250,12 +250,12 @@ def test_saved_moves_are_held_against_the_cluster() -> None:
 
 def test_a_primary_that_failed_is_not_taken_for_deleted() -> None:
     failed = replace(copies("logs", 0, [None])[0], unassigned=Unassigned(reason="ALLOCATION_FAILED"))
-    with pytest.raises(OperationFailed, match="has no node now"):
+    with pytest.raises(OperationFailed, match="is unassigned now"):
         Cluster(cluster(shards=[failed])).carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
     Cluster(cluster(shards=[replace(failed, index="other")])).carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
 
 
-def test_moves_are_not_waited_for_without_end_when_no_master_answers(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_moves_time_out_when_no_master_responds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(progress_timeout, "PROGRESS_TIMEOUT_S", 0.0)
     blind = replace(cluster(), shards=None, unread={"shards": "no master"})
     found = Cluster(cluster(), *[blind] * 5, cluster(shards=DONE))

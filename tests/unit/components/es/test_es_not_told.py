@@ -23,25 +23,25 @@ def without_voters() -> EsState:
     return replace(cluster(), coordination=parse.cluster_state(body).coordination)
 
 
-def test_votes_that_are_not_told_are_not_counted_for_a_node_that_leaves() -> None:
+def test_unreported_votes_are_not_counted_for_a_leaving_node() -> None:
     assert "2 of 3 votes" in describe_remaining_votes(cluster(), ["node1"])
     assert (
         describe_remaining_votes(without_voters(), ["node1"])
-        == "it is master-eligible, and who has a vote is not known"
+        == "it is master-eligible, and the voters are unknown"
     )
 
 
-def test_votes_that_are_not_told_are_unknown_to_check_and_gate() -> None:
+def test_unreported_votes_are_unknown_to_check_and_gate() -> None:
     assert check_of(without_voters(), "ES_MASTER_QUORUM").severity is Severity.UNKNOWN
     (quorum,) = (b for b in gate_facts(without_voters(), {}).budgets if b.rule == "ES_QUORUM")
     assert quorum.verdict is Permission.UNKNOWN
-    assert "not told" in quorum.harm
+    assert "not reported" in quorum.harm
 
 
 @pytest.mark.parametrize(
     ("shards", "words"), [({"total": 5, "failed": 2}, "FAILED, 2 of 5 shards failed"), ({"total": 5}, "FAILED")]
 )
-def test_failed_shards_that_are_not_told_are_not_none(shards: dict[str, int], words: str) -> None:
+def test_an_unreported_failure_count_is_not_zero(shards: dict[str, int], words: str) -> None:
     state = cluster()
     at = int(state.taken_at.timestamp() * 1000) - 60_000
     body = {"snapshot": "s", "state": "FAILED", "start_time_in_millis": at, "shards": shards, "reason": "no room"}
@@ -54,7 +54,7 @@ def refused(reason: str, cause: dict[str, Any]) -> str:
     return error_reason(JsonResponse(status=500, body={"error": error}))
 
 
-def test_an_error_of_a_repository_is_told_with_its_first_cause() -> None:
+def test_a_repository_error_includes_its_root_cause() -> None:
     first = {"type": "amazon_s3_exception", "reason": "Access Denied"}
     between = {"type": "i_o_exception", "reason": "Unable to upload object", "caused_by": first}
     assert refused("[s3] path is not accessible", between) == "[s3] path is not accessible: Access Denied (HTTP 500)"

@@ -10,10 +10,10 @@ import pytest
 
 from bdops.components.es.collect import parse
 
-ANSWERS = json.loads((Path(__file__).parent / "answers" / "corrupted_replica.json").read_text())
+ANSWERS = json.loads((Path(__file__).parents[1] / "answers" / "corrupted_replica.json").read_text())
 
 
-def test_nodes_go_by_their_names_everywhere() -> None:
+def test_node_ids_are_replaced_by_names() -> None:
     found = parse.cluster_state(ANSWERS["cluster_state"])
     names = {"node1", "node2", "node3"}
     assert {m.name for m in found.members} == names
@@ -34,7 +34,7 @@ def test_a_failed_copy_has_its_node_attempts_and_the_root_of_its_error_in_one_li
     assert "\n" not in details
 
 
-def test_a_failure_without_a_cause_is_told_without_what_leads_to_it() -> None:
+def test_a_failure_without_a_cause_loses_its_prefix() -> None:
     text = (
         "failed shard on node [x]: shard failure, reason [storeStats], failure java.nio.file.NoSuchFileException: /d/1"
     )
@@ -89,7 +89,7 @@ def test_blocks_of_an_index_count_only_while_they_are_true() -> None:
     assert index.blocks == ("index.blocks.read_only_allow_delete",)
 
 
-def test_the_readers_own_question_is_no_pending_task() -> None:
+def test_the_collectors_own_request_is_not_a_pending_task() -> None:
     own = {"source": "cluster_health (wait_for_events [LANGUID])", "priority": "LANGUID", "time_in_queue_millis": 3}
     other = {"source": "create-index [a]", "priority": "URGENT", "time_in_queue_millis": 70}
     found = parse.pending_tasks({"tasks": [own, other]})
@@ -105,7 +105,7 @@ def test_a_snapshot_without_an_end_is_still_running() -> None:
 
 
 @pytest.mark.parametrize("broken", [{}, {"status": "green"}, {"status": None}])
-def test_a_health_that_lacks_what_elasticsearch_gives_is_not_taken_for_one(broken: dict[str, Any]) -> None:
+def test_an_incomplete_health_response_is_rejected(broken: dict[str, Any]) -> None:
     with pytest.raises((KeyError, AttributeError)):
         parse.health(broken)
 
@@ -138,7 +138,7 @@ def test_a_running_snapshot_names_the_shards_that_each_node_still_has_to_write()
     assert parse.cluster_state(body()).running_snapshots == ()
 
 
-def test_an_index_tells_how_many_copies_its_writes_want_and_whether_a_snapshot_holds_its_data() -> None:
+def test_an_index_has_its_required_write_copies_and_snapshot_backing() -> None:
     settings = {"index.write.wait_for_active_shards": "all", "index.store.type": "snapshot"}
     answer = body()
     answer["metadata"]["indices"] = {"a": {"settings": settings}, "b": {"settings": {}}}
@@ -161,7 +161,7 @@ def test_a_schedule_that_failed_without_a_reason_hides_nothing_else(details: str
     assert parse.cluster_state(answer).lifecycle.schedules[0].error == told
 
 
-def test_a_snapshot_whose_failures_tell_no_reason_can_be_read() -> None:
+def test_a_snapshot_with_failures_without_a_reason_is_parsed() -> None:
     failures = [{"index": "orders", "shard_id": 0, "reason": ""}]
     found = parse.snapshot({"snapshot": "n", "state": "PARTIAL", "start_time_in_millis": 1, "failures": failures})
     assert found.in_part == ("orders",)

@@ -97,7 +97,7 @@ def test_shards_of_nearly_one_size_are_not_exchanged() -> None:
     assert len([m for m in moves if m.size_bytes > 3000 * GB]) == 1
 
 
-def test_a_node_that_can_give_nothing_back_gets_a_large_shard_all_the_same() -> None:
+def test_a_node_with_nothing_to_exchange_still_gets_a_large_shard() -> None:
     shards = [s for n in range(8) for s in copies(f"both-{n}", 0, ["node1" if n < 4 else "node2", "node3"])]
     shards += [s for n in range(4) for s in (*copies(f"large-{n}", 0, ["node1"]), *copies(f"small-{n}", 0, ["node2"]))]
     sizes = {s.index: 100 if s.index.startswith("large") else 1 for s in shards}
@@ -130,7 +130,7 @@ def test_shards_keep_to_their_tiers_and_filters() -> None:
     assert all((move.source in warm) is (move.target in warm) for move in plan.moves)
 
 
-def test_what_the_cluster_refuses_is_planned_around_but_for_disks_that_are_to_be_emptied() -> None:
+def test_the_plan_avoids_refused_moves_except_for_disks_that_it_empties() -> None:
     state = small(zones=(4, 4, 4))
     first = plan_rebalance(state, Goal()).moves
     refused, full = first[:3], first[3]
@@ -184,14 +184,14 @@ def test_until_moves_only_what_brings_the_fullest_disks_down() -> None:
     assert plan_rebalance(done, asked).moves == ()
 
 
-def test_until_is_refused_where_all_together_have_no_room() -> None:
+def test_until_is_refused_if_total_space_is_insufficient() -> None:
     state = small(zones=(4, 4, 4))
     with pytest.raises(Refused, match="more than fits below"):
         plan_rebalance(state, Goal(until=mean_fullness(state) - 0.01))
 
 
 @pytest.mark.parametrize("until", [False, True])
-def test_a_budget_is_kept_and_more_of_it_gives_more(until: bool) -> None:
+def test_a_budget_is_kept_and_a_larger_one_balances_better(until: bool) -> None:
     state = small(zones=(4, 4, 4))
     asked = Goal(until=mean_fullness(state) + 0.01 if until else None)
     whole = plan_rebalance(state, asked).moved_bytes
@@ -219,4 +219,17 @@ def test_a_bound_of_less_than_a_shard_gives_no_percentage() -> None:
     state = small(zones=(4, 4, 4))
     report = plan_report(plan_rebalance(state, Goal(until=fullest(state) - 1e-5)), state, keep=False)
     assert report.facts["_gap"] > 1
-    assert "%" not in report.facts["above the bound"]
+    assert "%" not in report.facts["_above the bound"]
+
+
+def test_a_plan_starts_with_change_risk_and_duration_and_shows_solver_details_only_when_verbose() -> None:
+    state = small(zones=(4, 4, 4))
+    plan = plan_rebalance(state, Goal())
+    brief, verbose = (
+        [name for name in plan_report(plan, state, keep=False, verbose=flag).facts if not name.startswith("_")]
+        for flag in (False, True)
+    )
+    assert brief[:2] == ["to move", "at risk"]
+    assert "time" in brief[2]
+    assert set(brief) < set(verbose)
+    assert [name for name in brief if "bound" in name] == []

@@ -34,7 +34,7 @@ def test_a_new_repository_has_no_damaged_snapshot() -> None:
     assert (found.error, found.damaged, found.complete) == (None, None, True)
 
 
-def test_snapshots_that_were_read_count_when_the_time_is_over() -> None:
+def test_snapshots_read_before_the_deadline_are_kept() -> None:
     page = [{"snapshot": "n2", "state": "SUCCESS", "start_time_in_millis": 1, "indices": ["orders"]}]
     is_late = False
 

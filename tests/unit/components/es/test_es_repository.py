@@ -7,7 +7,7 @@ from bdops.components.es.snapshots.registration import definition, parse_disable
 FOLDER = definition("fs", {"location": "/backups"})
 
 
-def test_one_that_is_disabled_is_registered_again_with_the_settings_that_it_has() -> None:
+def test_a_disabled_repository_is_registered_again_with_its_settings() -> None:
     """As `_cluster/state/metadata` of 8.19 tells it after another cluster has written to the repository."""
     answer = {"metadata": {"repositories": {"s3": {"generation": 12}, "lab.backups": {"generation": -3}}}}
     assert parse_disabled(answer) == {"lab.backups"}

@@ -65,13 +65,13 @@ CASES: dict[str, tuple[EsState, str, Stores, dict[str, bool]]] = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_data_is_not_given_up_while_better_data_may_be_had(case: str) -> None:
+def test_data_loss_is_refused_while_a_better_copy_may_exist(case: str) -> None:
     state, act, found, acceptable = CASES[case]
     reasons = plan.loss_obstacles(state, act, plan.lost_primary(state, "logs", 0), found)
     assert {reason.rule: reason.acceptable for reason in reasons} == acceptable
 
 
-def test_a_primary_that_has_a_node_is_not_given_up() -> None:
+def test_an_assigned_primary_is_not_replaced() -> None:
     with pytest.raises(Refused, match="is on node1, and is not lost"):
         plan.lost_primary(cluster(shards=copies("logs", 0, ["node1"])), "logs", 0)
 
@@ -88,7 +88,7 @@ def test_a_copy_that_cannot_be_read_is_neither_good_nor_stale() -> None:
     assert found == Stores(verdict="no", good=("d",), stale=("b",), damaged=("a",))
 
 
-def test_the_loss_is_named_with_what_a_snapshot_has() -> None:
+def test_the_plan_names_the_loss_and_what_a_snapshot_has() -> None:
     found = Stores(verdict=NONE_VALID, stale=("node2", "node3"))
     assert "on node3 is deleted. Whether a snapshot has the index is not" in plan.describe_loss(
         LOST, STALE, ORDER, found
@@ -111,7 +111,7 @@ def test_the_loss_is_named_with_what_a_snapshot_has() -> None:
         ("logs", 0, "node1", "node9", "node9 is not in the cluster"),
     ],
 )
-def test_what_is_named_wrongly_is_said(index: str, shard: int, source: str | None, to: str, words: str) -> None:
+def test_invalid_names_are_reported(index: str, shard: int, source: str | None, to: str, words: str) -> None:
     with pytest.raises(UsageError, match=words):
         plan.move_of(cluster(shards=copies("logs", 0, ["node1", "node2"])), index, shard, source, to)
 

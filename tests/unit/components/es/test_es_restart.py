@@ -39,7 +39,7 @@ def named(state: EsState, verb: str = "restart") -> list[str]:
     return [t.name.rpartition("/")[2] for t in restart.targets(state, every, verb)]
 
 
-def test_tiers_go_first_then_nodes_without_data_then_masters_and_the_elected_one_last() -> None:
+def test_data_tiers_restart_first_then_other_nodes_then_masters_and_the_elected_master_last() -> None:
     state = cluster(dict.fromkeys(TIERS, UP), roles=TIERS, master="m2")
     assert named(state) == [
         *("frozen1", "cold1", "warm1", "mixed1", "hot1", "plain1", "ingest1", "coord1", "ml1"),
@@ -59,7 +59,7 @@ def test_tiers_keep_their_order_among_nodes_that_may_be_masters() -> None:
     assert named(state) == ["hot", "frozen", "cold", "m"]
 
 
-def test_what_does_not_serve_comes_before_all_others() -> None:
+def test_nodes_that_are_down_restart_first() -> None:
     status = {**dict.fromkeys(TIERS, UP), "m3": GONE, "hot1": REFUSED}
     assert named(cluster(status, roles=TIERS, master="m2"))[:2] == ["m3", "hot1"]
 
@@ -81,7 +81,7 @@ def test_allocation_is_left_alone_for_nodes_without_data() -> None:
     assert acts["m1"] == acts["coord1"] == ("restart",)
 
 
-def test_a_node_that_is_away_has_the_roles_of_the_inventory() -> None:
+def test_an_absent_node_has_its_inventory_roles() -> None:
     (target,) = restart.targets(
         cluster({"m1": UP, "d1": GONE}, roles={"d1": ("data_hot",)}), [instance("d1")], "restart"
     )
@@ -121,25 +121,25 @@ def test_consequences_count_primaries_name_indices_without_replicas_and_the_elec
 @pytest.mark.parametrize(
     ("status", "is_down"), [(UP, False), (REFUSED, True), (GONE, True), (SILENT, True), (HUNG_OUT, True)]
 )
-def test_who_is_down(status: str, is_down: bool) -> None:
+def test_which_nodes_are_down(status: str, is_down: bool) -> None:
     state = cluster({"node1": UP, "node2": status, "node3": UP})
     assert (instance("node2") in restart.down(state)) is is_down
     assert instance("node1") not in restart.down(state)
 
 
-def test_while_nobody_knows_a_master_nobody_is_down_for_that() -> None:
+def test_a_missing_master_does_not_make_nodes_count_as_down() -> None:
     state = cluster()
     servers = tuple(replace(s, master="") for s in state.servers or ())
     assert restart.down(replace(state, servers=servers, members=None, master=None)) == {}
 
 
-def test_one_that_the_master_does_not_count_is_down_although_it_answers() -> None:
+def test_a_responding_node_that_is_not_a_member_is_down() -> None:
     state = cluster({"node1": UP, "node2": UP, "node3": UP})
     members = tuple(m for m in state.members or () if m.name != "node3")
     assert set(restart.down(replace(state, members=members))) == {instance("node3")}
 
 
-def test_who_leads_is_not_known_without_a_master() -> None:
+def test_the_leader_is_unknown_without_a_master() -> None:
     state = cluster()
     assert restart.leads(state, instance("node1")) is True
     assert restart.leads(state, instance("node2")) is False
@@ -211,7 +211,7 @@ SHARDS_BACK: dict[str, tuple[list[Shard], dict[str, Any], bool]] = {
 
 
 @pytest.mark.parametrize("name", SHARDS_BACK)
-def test_its_shards_are_back_and_no_more_are_missing_than_before(name: str) -> None:
+def test_shards_are_recovered_when_no_more_are_missing_than_before(name: str) -> None:
     shards, baseline, expected = SHARDS_BACK[name]
     progress = restart.shards_back(cluster(shards=shards), instance("node1"), {**BASE, **baseline})
     assert progress.done is expected, progress.waiting_for

@@ -155,7 +155,7 @@ def test_a_wrong_clock_on_the_master_itself_is_outvoted() -> None:
         (replace(cluster(), shards=None), False),
     ],
 )
-def test_settings_are_not_fixable_while_a_node_is_away_or_that_is_unknown(state: EsState, fixable: bool) -> None:
+def test_settings_are_not_fixable_while_a_node_is_absent_or_unknown(state: EsState, fixable: bool) -> None:
     assert [setting.fixable for setting in stale_settings(replace(state, settings=SOMEBODYS))] == [fixable, fixable]
 
 

@@ -39,12 +39,12 @@ def mark(of: str, kind: str, made: int = AT, **more: Any) -> dict[str, Any]:
         ("A_NEW_WORD", None, "failed", False),
     ],
 )
-def test_only_what_is_whole_counts(state: str, metadata: Any, status: str, good: bool) -> None:
+def test_only_complete_snapshots_count(state: str, metadata: Any, status: str, good: bool) -> None:
     (record,) = snapshot_records.records("s3", {"snapshots": [snapshot("n1", state, metadata=metadata)]})
     assert (record.status, record.good) == (status, good)
 
 
-def test_marks_say_what_a_snapshot_cannot_and_are_none_themselves() -> None:
+def test_markers_annotate_snapshots_and_are_not_listed() -> None:
     answer = {
         "snapshots": [
             mark("n1", "proved", at="2026-11-20T00:00:00+00:00", how="compared"),
@@ -75,7 +75,7 @@ def test_system_indices_are_not_restored_by_name_but_with_their_feature() -> Non
     assert snapshot_records.index_sizes({"snapshots": [body]}, "n1") == {"orders": IndexSize(shards=2, size_bytes=7)}
 
 
-def test_why_one_failed_is_kept() -> None:
+def test_the_reason_for_a_failure_is_kept() -> None:
     failures = [{"index": "orders", "reason": "IOException[disk]"}]
     (record,) = snapshot_records.records("s3", {"snapshots": [snapshot("n1", "PARTIAL", failures=failures)]})
     assert record.error == "orders: IOException[disk]"
@@ -99,7 +99,7 @@ def test_a_document_that_differs_without_having_been_changed_is_wrong() -> None:
 
 
 @given(st.lists(st.text(min_size=1, max_size=255), max_size=300))
-def test_names_fit_into_request_lines_and_none_is_lost(names: list[str]) -> None:
+def test_all_names_are_split_to_fit_request_lines(names: list[str]) -> None:
     lists = name_lists(names)
     assert sorted(unquote(n) for part in lists for n in part.split(",")) == sorted(names)
     # 4,096 bytes are too many: a name alone may have 255 bytes, and three characters for each.

@@ -43,7 +43,7 @@ def replaced(*names: str) -> Replacement:
     )
 
 
-def test_a_new_one_notes_who_asked_and_why_and_has_a_name_that_servers_take() -> None:
+def test_a_new_snapshot_records_user_and_reason_and_has_a_valid_name() -> None:
     vault: Any = SimpleNamespace(destination="s3", records=lambda: ())
     (made,) = planning.create(vault, "new", None, ASKED, global_state=False, allow_partial=False).targets
     assert (made.name, made.note) == ("new", "* to s3")
@@ -63,8 +63,8 @@ def test_a_new_one_notes_who_asked_and_why_and_has_a_name_that_servers_take() ->
             {"snapshot": "s", "global_state": True},
             RestoreRequest(snapshot="s", prefix=None, indices=False, global_state=True),
         ),
-        ({"into_place": True}, "which snapshot"),
-        ({"snapshot": "s", "into_place": True, "rename": "x"}, "--rename is for a restore beside"),
+        ({"into_place": True}, "needs the snapshot's name"),
+        ({"snapshot": "s", "into_place": True, "rename": "x"}, "--rename cannot be combined"),
         ({"snapshot": "s", "global_state": True, "index": ["a"]}, "restores no index"),
         ({"rename": ""}, "cannot begin"),
         ({"rename": "Old"}, "cannot begin"),
@@ -82,16 +82,16 @@ def test_a_restore_replaces_nothing_that_is_not_named(options: dict[str, Any], e
         parse_restore_request(given.pop("snapshot"), given.pop("index"), **given)
 
 
-def test_without_a_name_it_is_the_newest_with_the_index_and_what_others_have_is_told() -> None:
+def test_the_default_is_the_newest_snapshot_with_the_index_and_missing_indices_are_noted() -> None:
     known = [record("old", "logs-1", "logs-2"), record("new", "logs-2", day=2), record("other", "orders", day=3)]
     found = select(known, None, ["logs-*"])
     assert (found.record.id, found.indices) == ("new", ["logs-2"])
-    assert found.notes == ("from new, which has no logs-1; other snapshots have",)
+    assert found.notes == ("from new, which has no logs-1; other snapshots do",)
     with pytest.raises(UsageError, match="has none like that"):
         select(known, "old", ["logs-1", "orders"])
 
 
-def test_nothing_is_restored_beside_over_what_lives_and_half_an_index_is_told() -> None:
+def test_a_renamed_restore_overwrites_no_live_index_and_notes_partial_ones() -> None:
     found = select([record("one", "orders", "logs", half=("logs",))], None, None)
     (target,) = planning.plan_renamed(found, "old-", ()).targets
     assert target.args == {
@@ -101,14 +101,14 @@ def test_nothing_is_restored_beside_over_what_lives_and_half_an_index_is_told() 
         "destination": "s3",
         "taken_at": "2026-02-01T00:00:00+00:00",
     }
-    assert "made empty: logs" in target.note
+    assert "created empty: logs" in target.note
     with pytest.raises(Refused, match="old-orders"):
         planning.plan_renamed(found, "old-", {"old-orders"})
     with pytest.raises(UsageError, match="not all shards of logs"):
         planning.require_replaceable(found)
 
 
-def test_what_lives_is_kept_first_then_the_state_comes_then_the_indices() -> None:
+def test_live_indices_are_saved_before_the_global_state_and_indices_are_restored() -> None:
     one = record("one", "orders", "red", "new")
     parts = [state_part(one, ["settings: a: changed"]), index_part(select([one], "one", None), replaced(*one.what))]
     found = plan_replacement(one, parts, "Shop", ASKED, global_state=True)
@@ -120,11 +120,11 @@ def test_what_lives_is_kept_first_then_the_state_comes_then_the_indices() -> Non
     assert kept.args["body"]["include_global_state"]
     assert [t.rank for t in found.targets] == [0, 1, 2]
     assert (state.name, indices.name) == ("one (global state)", "one")
-    assert found.replaces == "the global state and 2 indices with at least 20 documents replaced, 1 made of Shop"
+    assert found.replaces == "the global state and 2 indices with at least 20 documents replaced, 1 created of Shop"
     assert any("lifecycle policy" in note for note in found.notes)
 
 
-def test_where_nothing_lives_nothing_is_kept_and_a_long_list_is_told_in_full() -> None:
+def test_nothing_is_saved_without_live_indices_and_a_long_list_is_shown_in_full() -> None:
     one = record("one", "new")
     (target,) = plan_replacement(
         one, [index_part(select([one], "one", None), replaced("new"))], "c", ASKED, global_state=False

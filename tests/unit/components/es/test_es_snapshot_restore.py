@@ -20,7 +20,7 @@ def live(shards: int = 1, *, closed: bool = False, history: str | None = None) -
     return LiveIndex(uuid="u", history=history, closed=closed, shards=shards)
 
 
-def test_the_fate_of_each_index_is_told_before_it_is_replaced() -> None:
+def test_the_plan_says_what_happens_to_each_index() -> None:
     found = Replacement(
         indices=("closed", "grown", "gone", "lost", "same"),
         live={"closed": live(closed=True), "grown": live(1), "lost": live(), "same": live(history="h")},
@@ -30,11 +30,11 @@ def test_the_fate_of_each_index_is_told_before_it_is_replaced() -> None:
         wanted={"grown": IndexSize(shards=5), "same": IndexSize(shards=1), "closed": IndexSize()},
     )
     told = dict(line.split(": ", 1) for line in found.lines)
-    assert told["gone"] == "is not there, made"
+    assert told["gone"] == "does not exist, and is created"
     assert told["grown"] == "1,200 documents replaced; deleted first: 1 shard now, 5 in the snapshot"
     assert "closed" in told["closed"]
     assert "red" in told["lost"]
-    assert found.summary == "4 indices with at least 1,230 documents replaced, 1 made"
+    assert found.summary == "4 indices with at least 1,230 documents replaced, 1 created"
     assert found.kept == ["closed", "grown", "same"], "an index without any primary cannot be saved"
     record = SnapshotRecord(id="one", destination="s3", what=(), taken_at=datetime.now(UTC), status="complete")
     over = found.of(record)
@@ -48,20 +48,20 @@ def test_a_long_plan_says_how_much_more_there_is() -> None:
     assert "more" not in plan_note("all", lines[:SHOWN])
 
 
-def test_what_is_behind_a_data_stream_is_not_restored_into_place() -> None:
+def test_backing_indices_are_not_restored_in_place() -> None:
     require_no_data_stream(["orders"])
     with pytest.raises(Refused, match=r"\.ds-logs"):
         require_no_data_stream(["orders", ".ds-logs-2026.11.26-000001"])
 
 
-def test_a_pattern_with_a_minus_leaves_out() -> None:
+def test_a_pattern_with_a_minus_excludes() -> None:
     every = ["logs-1", "logs-2", "orders"]
     assert [n for n in every if is_selected(n, ["logs-*", "-*-2"])] == ["logs-1"]
     assert [n for n in every if is_selected(n, ["-logs-*"])] == ["orders"]
     assert [n for n in every if is_selected(n, None)] == every
 
 
-def test_a_copy_is_told_with_its_rate_and_what_is_left() -> None:
+def test_progress_shows_the_rate_and_the_remainder() -> None:
     pace = ProgressMeter()
     assert pace.describe(0, 9, 0, 0, now_s=5.0) == "0 of 9 shards"
     assert pace.describe(0, 9, 0, 100 << 20, now_s=10.0) == "0 of 9 shards, 0 B of 100.0 MiB"
@@ -71,7 +71,7 @@ def test_a_copy_is_told_with_its_rate_and_what_is_left() -> None:
 
 
 @given(st.lists(st.tuples(st.integers(0, 1 << 40), st.integers(0, 1 << 40), st.floats(0, 1e6)), max_size=20))
-def test_no_reading_makes_it_fail(readings: list[tuple[int, int, float]]) -> None:
+def test_progress_accepts_any_sample(readings: list[tuple[int, int, float]]) -> None:
     pace = ProgressMeter()
     for copied, total, at in readings:
         assert pace.describe(0, 1, copied, total, now_s=at).startswith("0 of 1 shard")

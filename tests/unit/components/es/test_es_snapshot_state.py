@@ -41,14 +41,14 @@ def big(things: int) -> GlobalState:
 
 
 @given(states)
-def test_what_is_noted_is_read_again(state: GlobalState) -> None:
+def test_a_recorded_global_state_is_read_back(state: GlobalState) -> None:
     texts = encode(state)
     assert all(len(text) <= CHUNK_CHARS for text in texts)
     assert decode(texts) == state
     assert global_differences(state, state)[0] == []
 
 
-def test_too_many_things_are_noted_as_whole_parts_and_still_compared() -> None:
+def test_a_large_state_is_recorded_by_section_and_still_compared() -> None:
     texts = encode(big(5000))
     assert len(texts) <= MAX_CHUNKS
     noted = decode(texts)
@@ -60,12 +60,12 @@ def test_too_many_things_are_noted_as_whole_parts_and_still_compared() -> None:
 
 
 @given(st.text(alphabet="abc-é", min_size=1, max_size=200).filter(lambda t: len(t.encode()) <= 255))
-def test_each_mark_fits_into_what_a_snapshot_may_have_of_metadata(snapshot: str) -> None:
+def test_each_marker_fits_the_snapshot_metadata_limit(snapshot: str) -> None:
     for content in snapshot_records.state_marks(snapshot, big(300), AT).values():
         assert len(json.dumps({"bdops": content}, ensure_ascii=False).encode()) < 1024
 
 
-def test_secrets_are_not_noted_and_what_the_server_brings_along_is_one_entry() -> None:
+def test_secrets_are_not_recorded_and_built_in_objects_are_one_entry() -> None:
     settings = summarize_part("settings", {"xpack.mail.password": "hunter2", "cluster.max_shards_per_node": "900"})
     assert "hunter2" not in json.dumps(settings)
     assert settings["cluster.max_shards_per_node"] == "900"
@@ -110,7 +110,7 @@ def answer(state: GlobalState, begun: str, *generations: datetime, without: int 
     return {"snapshots": snapshots}
 
 
-def test_the_noted_state_is_whole_or_none() -> None:
+def test_the_recorded_state_is_complete_or_absent() -> None:
     state = big(300)
     assert len(encode(state)) > 2
     assert snapshot_records.recorded_state(answer(state, state.digest, AT), "n1") == RecordedState(state=state)
@@ -136,14 +136,14 @@ def side(name: str, state: GlobalState | None, size: int = 1000, **more: Any) ->
     return Side(name=name, indices={"orders": IndexSize(shards=2, size_bytes=size)}, state=noted, **more)
 
 
-def test_what_is_not_known_is_not_equal_and_what_is_not_there_is_not_compared() -> None:
+def test_unknown_sections_are_not_equal_and_absent_ones_are_not_compared() -> None:
     state, other = big(2), big(3)
     assert [d.name for d in differences(side("a", state), side("b", other))[0]] == ["t2"]
     assert differences(side("a", None, why_not="none is noted"), side("b", other))[1] == ["none is noted"]
     assert differences(side("a", None, why_not="none is noted"), side("b", other), (INDICES,)) == ([], [])
     assert differences(side("a", None, without=True), side("b", other)) == ([], [])
     unread = GlobalState({"pipelines": None})
-    assert differences(side("a", unread), side("b", other))[1] == ["pipelines: it may not be read"]
+    assert differences(side("a", unread), side("b", other))[1] == ["pipelines: reading it is not permitted"]
 
 
 @pytest.mark.parametrize(
@@ -162,7 +162,7 @@ def test_a_live_index_has_another_size_only_when_it_is_not_a_merge(
     assert len(differences(side("a", big(1), before), side("b", big(1), after, live=live))[0]) == found
 
 
-def test_indices_come_go_and_change_their_shards() -> None:
+def test_added_removed_and_resharded_indices_are_differences() -> None:
     before = Side(
         name="a", without=True, indices={"kept": IndexSize(shards=1), "gone": IndexSize(shards=1, size_bytes=5)}
     )

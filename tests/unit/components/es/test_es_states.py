@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bdops.checks.engine import run_checks
+from bdops.checks.engine import ABSENT, run_checks
 from bdops.checks.model import CheckResult, Severity
 from bdops.collect.state_file import load_state, save_state
 from bdops.components.es.collect.collector import ALL_FIELDS
@@ -19,7 +19,7 @@ from bdops.errors import StateUnknown, UsageError
 from tests.support.answers import check_of
 from tests.support.es.states import cluster
 
-DATA = Path(__file__).parent / "data"
+DATA = Path(__file__).parents[1] / "data"
 
 NODE3_SILENT = {"ES_HEAP": ("unknown", {"prod/es/node3"}), "ES_DISK": ("unknown", {"prod/es/node3"})}
 VOTERS = {"voting configuration"}
@@ -150,7 +150,7 @@ def state(name: str) -> EsState:
 def judged(name: str) -> dict[str, CheckResult]:
     """The results of all checks whose readings are in the state."""
     results = run_checks(COMPONENT.checks, state(name), component="es")
-    return {r.code: r for r in results if "absent from the state" not in r.summary or r.objects}
+    return {r.code: r for r in results if ABSENT not in r.summary or r.objects}
 
 
 def test_every_data_file_is_expected_to_show_something() -> None:
@@ -176,7 +176,7 @@ def assert_live_run_tells_as_much(found: EsState) -> None:
 
 
 @pytest.mark.parametrize("name", EXPECTED)
-def test_a_check_names_all_readings_that_it_uses(name: str) -> None:
+def test_a_check_declares_all_fields_that_it_uses(name: str) -> None:
     assert_live_run_tells_as_much(state(name))
 
 
@@ -202,7 +202,7 @@ def test_a_copy_that_failed_is_explained_by_its_node_and_its_error() -> None:
     assert "max_retry: node1, node3" in found.detail
 
 
-def test_a_rule_that_bdops_does_not_know_is_told_in_elasticsearchs_words() -> None:
+def test_an_unknown_decider_is_quoted() -> None:
     (found,) = [o for o in judged("red")["ES_UNASSIGNED_SHARDS"].objects if o.object == "wide[0] replica"]
     assert "a_new_rule: node2 (its own words)" in found.detail
 
@@ -210,12 +210,12 @@ def test_a_rule_that_bdops_does_not_know_is_told_in_elasticsearchs_words() -> No
 def test_a_setting_that_another_level_overrules_is_still_reported() -> None:
     details = [o.detail for o in judged("settings_left")["ES_ALLOCATION_SETTINGS"].objects]
     assert "primaries (transient)" in details
-    assert "none (persistent), overruled by primaries for now" in details
+    assert "none (persistent), currently overridden by primaries" in details
 
 
 def test_an_exclude_names_the_nodes_it_matches_and_the_shards_still_there() -> None:
     cluster, index = judged("settings_left")["ES_ALLOCATION_EXCLUDES"].objects
-    assert cluster.detail.startswith("node3,gone* (persistent): node3, 2 shards still there, and the drain does not")
+    assert cluster.detail.startswith("node3,gone* (persistent) matches node3; 2 shards remaining; no other node")
     assert cluster.blames == ("prod/es/node3",)
     assert index.blames == ("prod/es/node2",)
 
@@ -225,14 +225,16 @@ def test_a_read_only_index_names_the_node_whose_disk_is_full() -> None:
     assert blocked.blames == ("prod/es/node2",)
 
 
-def test_failed_snapshots_since_the_last_good_one_are_named() -> None:
-    assert "since then: n23 PARTIAL, n22 FAILED" in judged("snapshots_failing")["ES_BACKUP_AGE"].summary
+def test_an_old_backup_points_to_the_failed_snapshots() -> None:
+    results = judged("snapshots_failing")
+    assert "s3/n21" in results["ES_BACKUP_AGE"].summary
+    assert "ES_BACKUP_FAILED" in (results["ES_BACKUP_AGE"].hint or "")
+    assert [finding.object for finding in results["ES_BACKUP_FAILED"].objects] == ["s3/n23"]
 
 
 def test_a_fresh_snapshot_of_one_index_does_not_hide_how_old_those_of_the_others_are() -> None:
     age = judged("snapshot_of_one_index")["ES_BACKUP_AGE"]
-    assert "customers-23, is 11 h old" in age.summary
-    assert "up to 9 d 11 h old: the newest with .ds-logs-web-2026.11.01-000001, orders" in age.summary
+    assert ".ds-logs-web-2026.11.01-000001, orders is up to 9 d 11 h old" in age.summary
     assert age.metrics[0].value == (9 * 24 + 11) * 3600
 
 
@@ -242,7 +244,7 @@ def test_the_age_of_a_snapshot_counts_from_its_start_and_the_policy_sets_the_lim
     assert (metric.warning, metric.critical) == (26 * 3600, 52 * 3600)
 
 
-def test_serving_is_answered_for_each_instance() -> None:
+def test_serving_is_reported_for_each_instance() -> None:
     assert COMPONENT.serving(state("node_paused")) == {
         "prod/es/node1": True,
         "prod/es/node2": False,
@@ -262,7 +264,8 @@ def test_all_lifecycle_management_that_is_stopped_is_started_again() -> None:
     stopped = Lifecycle(indices="STOPPED", snapshots="STOPPED", schedules=(SnapshotSchedule(name="nightly"),))
     (found,) = (c for c in COMPONENT.checks if c.code == "ES_LIFECYCLE")
     (result,) = run_checks([found], cluster(lifecycle=stopped), component="es")
-    assert "`POST _ilm/start` and `POST _slm/start`" in (result.hint or "")
+    assert "`POST _ilm/start`" in (result.hint or "")
+    assert "`POST _slm/start`" in (result.hint or "")
 
 
 def test_status_names_the_indices_that_are_not_green() -> None:
@@ -279,7 +282,7 @@ def test_nodes_lists_those_missing_and_those_unknown_to_the_inventory() -> None:
     problems = {r["node"]: r["problem"] for r in tables.nodes(state("node_killed")).tables[0].rows}
     assert problems == {"node1": "", "node2": "", "node3": "not in the cluster; connection refused"}
     strangers = {r["node"]: r["problem"] for r in tables.nodes(state("stranger")).tables[0].rows}
-    assert strangers["lost"] == "unknown to the inventory"
+    assert strangers["lost"] == "not in the inventory"
 
 
 def test_shards_are_filtered_by_index_node_and_state() -> None:
@@ -317,7 +320,7 @@ def test_why_of_an_index_that_is_not_there_suggests_near_names() -> None:
 
 
 @pytest.mark.parametrize("ask", [tables.shards, tables.nodes, lambda s: tables.why(s, "a")])
-def test_a_list_of_what_was_not_read_is_an_error_and_not_an_empty_list(ask, tmp_path: Path) -> None:
+def test_listing_uncollected_data_is_an_error(ask, tmp_path: Path) -> None:
     bare = {"component": "es", "cluster": "prod", "taken_at": "2026-11-23T12:00:00Z"}
     (tmp_path / "bare.json").write_text(json.dumps(bare))
     with pytest.raises(StateUnknown):
@@ -330,7 +333,7 @@ def test_only_open_indices_count_against_the_limit_of_shards() -> None:
     indices = [Index(name="open", shards=9), Index(name="old", shards=24, open=False)]
     found = check_of(cluster(indices=indices, settings=limit), "ES_SHARD_LIMIT")
     assert (found.severity, found.metrics[0].value) == (Severity.OK, 27.27)
-    assert "18 of 66 shards" in found.summary
+    assert "18 of 66 allowed shards" in found.summary
 
 
 def test_partially_mounted_indices_have_a_limit_of_their_own() -> None:
@@ -344,13 +347,13 @@ def test_partially_mounted_indices_have_a_limit_of_their_own() -> None:
 @pytest.mark.parametrize(
     ("roles", "available", "severity", "words"),
     [
-        (("master",), 20, Severity.CRITICAL, "a master that cannot save the cluster's state fails"),
-        (("ingest",), 20, Severity.WARNING, "it holds no shards"),
-        (("master",), 80, Severity.OK, "no disk of a data node is over"),
-        (("data",), 20, Severity.CRITICAL, "made read-only"),
+        (("master",), 20, Severity.CRITICAL, "cannot save the cluster state"),
+        (("ingest",), 20, Severity.WARNING, "holds no shards"),
+        (("master",), 80, Severity.OK, "no data node is over"),
+        (("data",), 20, Severity.CRITICAL, "read-only"),
     ],
 )
-def test_a_full_disk_hurts_by_what_lies_on_it(
+def test_the_severity_of_a_full_disk_depends_on_the_nodes_roles(
     roles: tuple[str, ...], available: int, severity: Severity, words: str
 ) -> None:
     full = cluster(("n",), roles={"n": roles})
@@ -360,3 +363,8 @@ def test_a_full_disk_hurts_by_what_lies_on_it(
     found = check_of(replace(full, servers=servers), "ES_DISK")
     assert found.severity is severity
     assert words in f"{found.summary} {' '.join(o.detail for o in found.objects)}"
+
+
+def test_advice_for_a_full_disk_warns_against_deleting_the_translog() -> None:
+    advice = judged("disks_full")["ES_DISK"].advice
+    assert any("`translog`" in (hint.warning or "") for hint in advice)

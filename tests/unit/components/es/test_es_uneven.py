@@ -100,29 +100,29 @@ def test_a_full_disk_with_few_shards_is_explained_by_them() -> None:
 def test_a_version_that_does_not_count_bytes_says_so() -> None:
     before_8 = {name: value for name, value in DEFAULTS.items() if "disk_usage" not in name}
     state = sized(cluster(NODES, BALANCED), {"small": 1, "large": 200, "middle": 20}, before_8)
-    assert whys(state)["node2"] == "bytes do not count in this version"
+    assert whys(state)["node2"] == "this version ignores shard sizes"
 
 
-def test_bytes_that_are_even_on_disks_of_two_sizes_are_not_taken_for_heavy() -> None:
+def test_equal_bytes_on_unequal_disks_are_explained_by_disk_size() -> None:
     state = sized(cluster(NODES, ONE_EACH, roles=dict.fromkeys(NODES, ALL_ROLES)), dict.fromkeys("abc", 50))
     servers = list(state.servers or ())
     (disk,) = servers[0].disks or ()
     servers[0] = replace(servers[0], disks=(replace(disk, total_bytes=2 * disk.total_bytes),))
     found = whys(replace(state, servers=tuple(servers)))
-    assert found["node1"] == "bytes are made even, whatever the size of the disks"
+    assert found["node1"] == "bytes are balanced regardless of disk size"
 
 
-def test_a_size_that_a_node_did_not_tell_is_not_zero() -> None:
+def test_an_unreported_shard_size_is_not_zero() -> None:
     state = sized(cluster(NODES, ONE_EACH), dict.fromkeys("abc", 1))
     lost = tuple(size for size in state.sizes or () if size.node != "node2")
-    with pytest.raises(StateUnknown, match=r"sizes of 1 shard are not known \(b\[0\]\): no answer"):
+    with pytest.raises(StateUnknown, match=r"sizes of 1 shard are unknown \(b\[0\]\): no answer"):
         build_pools(replace(state, sizes=lost, unread={"sizes/node2": "no answer"}))
 
 
 def test_a_disk_of_unknown_size_is_not_as_large_as_the_others() -> None:
     state = sized(cluster(NODES, ONE_EACH), {"a": 1, "b": 1, "c": 1})
     one, *others = state.servers or ()
-    with pytest.raises(StateUnknown, match=r"disks of node1"):
+    with pytest.raises(StateUnknown, match=r"disk size of node1"):
         build_pools(replace(state, servers=(replace(one, disks=()), *others)))
     # Some file systems tell no size: then all nodes get the same.
     assert build_pools(replace(state, servers=tuple(replace(s, disks=()) for s in state.servers or ())))

@@ -13,19 +13,19 @@ from tests.support.answers import checks_of
 
 
 def saved(name: str) -> EsState:
-    return load_state(Path(__file__).parent / "data" / f"{name}.json", {"es": EsState})
+    return load_state(Path(__file__).parents[1] / "data" / f"{name}.json", {"es": EsState})
 
 
 def shut(state: EsState) -> list[str]:
-    return [code for code, result in checks_of(state).items() if "way in shut" in (result.hint or "")]
+    return [code for code, result in checks_of(state).items() if "check.query_failed" in result.causes]
 
 
 @pytest.mark.parametrize("name", ["no_master", "master_paused", "health_timed_out"])
-def test_without_a_master_at_work_no_way_in_is_blamed(name: str) -> None:
+def test_a_missing_master_is_not_blamed_on_the_connection(name: str) -> None:
     assert shut(saved(name)) == []
 
 
-def test_a_wrong_password_shuts_the_way_in_and_a_security_plugin_that_waits_does_not() -> None:
+def test_a_wrong_password_is_a_failed_query_but_an_uninitialized_security_plugin_is_not() -> None:
     state = saved("wrong_password")
     assert shut(state)
     servers = tuple(replace(s, error=NOT_INITIALIZED, error_kind="unreachable") for s in state.servers or ())

@@ -17,11 +17,11 @@ def levels(persistent: dict[str, Any], transient: dict[str, Any] | None = None) 
 
 
 @pytest.mark.parametrize("others", [{}, {IP: ""}, {ZONE: "a"}])
-def test_one_request_where_no_other_exclusion_names_anybody(others: dict[str, str]) -> None:
+def test_one_request_suffices_without_other_exclusions(others: dict[str, str]) -> None:
     assert requests(levels(others), "persistent", NAME, "a") == ({"persistent": {NAME: "a"}},)
 
 
-def test_the_others_are_sent_along_at_the_level_that_is_in_force() -> None:
+def test_other_exclusions_are_resent_at_their_effective_level() -> None:
     assert requests(levels({IP: "hidden"}, {IP: "10.0.0.1"}), "persistent", NAME, "a") == (
         {"persistent": {NAME: "a,a"}, "transient": {IP: "10.0.0.1,10.0.0.1"}},
         {"persistent": {NAME: "a"}, "transient": {IP: "10.0.0.1"}},
@@ -35,7 +35,7 @@ def test_a_removal_keeps_a_list_a_list() -> None:
     )
 
 
-def test_after_a_kill_between_the_two_the_first_is_still_a_change() -> None:
+def test_a_retry_after_a_kill_between_the_requests_still_changes_the_setting() -> None:
     first, _ = requests(levels({NAME: "a,a", IP: "x,x"}), "persistent", NAME, "a")
     assert first == {"persistent": {NAME: "a,a,a", IP: "x,x,x"}}
 
