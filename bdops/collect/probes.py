@@ -43,7 +43,7 @@ class ProbeTarget:
 
     subject: str
     server: str
-    door: Endpoint
+    endpoint: Endpoint
 
 
 def probe_all(
@@ -53,7 +53,7 @@ def probe_all(
 
     Each probe gets `timeout_s` from its start. `waiting_s` is the time that SSH connections may queue.
     """
-    names = _resolve({c.door.address for c in targets if c.door.address}, min(DNS_S, timeout_s))
+    names = _resolve({c.endpoint.address for c in targets if c.endpoint.address}, min(DNS_S, timeout_s))
     all_signatures = (*signatures, *port_probe.SIGNS)
     tasks = {str(n): partial(_probe, c, names, all_signatures, timeout_s) for n, c in enumerate(targets)}
     all_s = timeout_s * (1 + len(targets) / AT_ONCE) + waiting_s + 1
@@ -69,7 +69,7 @@ def _without_needless_changes(targets: Sequence[ProbeTarget], results: Sequence[
     """Drop the suggestion to disable an endpoint if its whole server is down."""
     up = {(v.subject, v.server) for v in results if v.state == "open"}
     off = [
-        v.change is not None and v.change == c.door.disable_setting and (v.subject, v.server) not in up
+        v.change is not None and v.change == c.endpoint.disable_setting and (v.subject, v.server) not in up
         for c, v in zip(targets, results, strict=True)
     ]
     return [replace(v, change=None) if is_off else v for v, is_off in zip(results, off, strict=True)]
@@ -140,7 +140,7 @@ def _dns_error(name: str, error: str) -> str:
 
 
 def _initial_result(target: ProbeTarget, names: Names) -> ProbeResult:
-    endpoint = target.door
+    endpoint = target.endpoint
     known = names.get(endpoint.address or "", ())
     return ProbeResult(
         subject=target.subject,
@@ -154,7 +154,7 @@ def _initial_result(target: ProbeTarget, names: Names) -> ProbeResult:
 
 
 def _probe(target: ProbeTarget, names: Names, signatures: Sequence[Signature], timeout_s: float) -> ProbeResult:
-    endpoint, result, until = target.door, _initial_result(target, names), time.monotonic() + timeout_s
+    endpoint, result, until = target.endpoint, _initial_result(target, names), time.monotonic() + timeout_s
     if isinstance(why := names.get(endpoint.address or ""), str):
         hint = NO_NAME_HINTS.get(why)
         return replace(result, said=why, hint=hint, change=None if hint else _FULL_NAME)

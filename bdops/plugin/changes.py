@@ -1,4 +1,4 @@
-"""What a state tells of changes: times that the servers know, and traits that are compared from run to run. Pure."""
+"""The inputs of `bdops changes`: start times that servers report, and attributes that are compared between runs."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from typing import Generic, TypeVar
 S = TypeVar("S")
 
 SETTING, PROCESS = "setting", "restart"
-"""Kinds that all systems have. Other kinds are things in a system's own word: `topic`, `index`."""
+"""The kinds that all systems have. Other kinds use a system's own terms, such as `topic` and `index`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Attributes:
-    """All of one kind that one owner has, by name: the settings of `topic orders`, or (no owner) the topics.
+    """The named values of one kind and owner, such as the settings of `topic orders`, or (without an owner) the topics.
 
-    A name that is missing is not there. What could not be read gives no Traits at all, and so no difference.
+    A missing name does not exist. Data that could not be collected yields no Attributes, and so no difference.
     """
 
     kind: str
@@ -27,7 +27,7 @@ class Attributes:
 
 @dataclass(frozen=True, slots=True)
 class StartTime:
-    """When something began, as a server tells it: a process (its instance's name), or a thing that was created."""
+    """When a process (named by its instance) started, or when an object was created, as a server reports it."""
 
     kind: str
     name: str
@@ -36,7 +36,7 @@ class StartTime:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ChangeTracking(Generic[S]):
-    """A component's part in `bdops changes`. `blind` says in a sentence what of it bdops does not see."""
+    """A component's input to `bdops changes`. `blind` is a sentence that names the changes that bdops cannot see."""
 
     traits: Callable[[S], Iterable[Attributes]] = lambda state: ()
     dated: Callable[[S], Iterable[StartTime]] = lambda state: ()
@@ -45,7 +45,7 @@ class ChangeTracking(Generic[S]):
 
 @dataclass(frozen=True, slots=True)
 class RecordedAttributes:
-    """Traits as they were `at` the last recorded run that could read them. `first_at` is the first such run."""
+    """Attributes as of `at`, the last run that collected them. `first_at` is the first such run."""
 
     traits: Attributes
     first_at: datetime
@@ -54,7 +54,7 @@ class RecordedAttributes:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """One value that changed between two runs. None: it was not there, or is not any more."""
+    """A value that changed between two runs. None means that it did not exist."""
 
     kind: str
     owner: str
@@ -66,7 +66,7 @@ class Difference:
 
 
 def differences(seen: Iterable[RecordedAttributes], traits: Iterable[Attributes], at: datetime) -> Iterator[Difference]:
-    """How the traits of a run differ from those seen before it. What is seen for the first time has not changed."""
+    """Yield how a run's attributes differ from the recorded ones. Attributes that are new are not a change."""
     last = {(s.traits.kind, s.traits.owner): s for s in seen if s.at < at}
     for now in traits:
         if before := last.get((now.kind, now.owner)):

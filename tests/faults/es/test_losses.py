@@ -16,13 +16,13 @@ from bdops.components.es.snapshots.indices import all_names
 from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults.es.test_snapshots import as_it_was, listed, taken
 from tests.support import job_control
 from tests.support.es import moving
 from tests.support.es.moving import CALL_S
+from tests.support.es.snapshots import listed, restore_lab, taken
 from tests.support.plan_files import saved
 
-__all__ = ["as_it_was"]
+__all__ = ["restore_lab"]
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 
@@ -30,7 +30,7 @@ RESTORE = ("es", "snapshot", "restore", "base", "--into-place")
 
 
 @pytest.fixture(autouse=True)
-def cleaned(lab: Lab, as_it_was: None) -> Iterator[None]:
+def cleaned(lab: Lab, restore_lab: None) -> Iterator[None]:
     yield
     moving.start_all(lab)
     moving.set_settings(lab, dict.fromkeys(moving.settings(lab)))

@@ -11,12 +11,12 @@ from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node, node_of
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults.es.test_snapshots import as_it_was, taken
 from tests.support import job_control
 from tests.support.es import moving
 from tests.support.es.moving import CALL_S, PINNED
+from tests.support.es.snapshots import restore_lab, taken
 
-__all__ = ["as_it_was"]
+__all__ = ["restore_lab"]
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 
@@ -29,7 +29,7 @@ LOW = {
 
 
 @pytest.fixture(autouse=True)
-def pinned(lab: Lab, as_it_was: None) -> Iterator[None]:
+def pinned(lab: Lab, restore_lab: None) -> Iterator[None]:
     """Two indices that the snapshot pins to a node that is gone."""
     with moving.cleaned_up(lab, ["mine", "free"]):
         for name in ("mine", "free"):

@@ -7,82 +7,21 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from bdops.components.es.lab import servers as es
 from bdops.components.es.lab.api import any_node, node_of
-from bdops.components.es.lab.load import INDICES, REPOSITORY, repository_dir
-from bdops.jobs.store import Job
+from bdops.components.es.lab.load import REPOSITORY, repository_dir
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support import job_control
+from tests.support.es.snapshots import PATH, counts, leftovers, listed, names, put_back, restore_lab, taken
 from tests.support.sampling import some
 
+__all__ = ["restore_lab"]
+
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
-
-PATH = f"_snapshot/{REPOSITORY}"
-
-
-@pytest.fixture(autouse=True)
-def as_it_was(lab: Lab, bdops: Bdops) -> Iterator[None]:
-    """Every test leaves the snapshots and the documents that were there, and nothing else."""
-    before, documents = names(lab), counts(lab)
-    yield
-    for folder in job_control.job_folders(lab):
-        if not Job(folder).is_over():
-            bdops("jobs", "abort", folder.name, timeout_s=120)
-    for name in names(lab) - before:
-        any_node(lab).delete(f"{PATH}/{name}", timeout_s=60)
-    assert names(lab) == before
-    assert not leftovers(lab)
-    after = counts(lab)
-    if after != documents:
-        put_back(lab, *(i for i in INDICES if after.get(i) != documents.get(i)))
-    assert after == documents
-
-
-def put_back(lab: Lab, *indices: str) -> None:
-    """As the load left them."""
-    node = any_node(lab)
-    for name in indices:
-        node.delete(name, {"ignore_unavailable": "true"}, timeout_s=30)
-    load = next(n for n in names(lab) if n.startswith("load"))
-    body = {"indices": ",".join(indices), "include_global_state": False}
-    node.post(f"{PATH}/{load}/_restore", body, {"wait_for_completion": "true"}, timeout_s=60)
-
-
-def names(lab: Lab) -> set[str]:
-    return {s["snapshot"] for s in any_node(lab).get(f"{PATH}/_all", timeout_s=30)["snapshots"]}
-
-
-def counts(lab: Lab) -> dict[str, int]:
-    """The documents of each index of the load; one that is closed has none to be seen."""
-    node = any_node(lab)
-    found = node.get("_cluster/health", {"level": "indices", "expand_wildcards": "open"}, timeout_s=30)["indices"]
-    return {i: node.get(f"{i}/_count", timeout_s=30)["count"] for i in INDICES if i in found}
-
-
-def taken(lab: Lab, name: str, indices: str = "*", *, global_state: bool = False) -> None:
-    """A snapshot that is not bdops' own: one call, where how it is made is not what is tested."""
-    body = {"indices": indices, "include_global_state": global_state}
-    done = any_node(lab).put(f"{PATH}/{name}", body, {"wait_for_completion": "true"}, timeout_s=120)
-    assert done["snapshot"]["state"] == "SUCCESS", done
-
-
-def leftovers(lab: Lab) -> list[str]:
-    """Indices that a drill or a restore has left, or left closed."""
-    of_indices = {"level": "indices", "expand_wildcards": "open,closed"}
-    node = any_node(lab)
-    every = node.get("_cluster/health", of_indices, timeout_s=30)["indices"]
-    open_ones = node.get("_cluster/health", {**of_indices, "expand_wildcards": "open"}, timeout_s=30)["indices"]
-    return [i for i in every if i.startswith(("bdops-drill-", "restored-")) or i not in open_ones]
-
-
-def listed(bdops: Bdops) -> dict[str, dict[str, Any]]:
-    rows = bdops("es", "snapshot", "list", "-o", "json").json["data"]["snapshots"]
-    return {r["snapshot"]: r for r in rows}
 
 
 @contextmanager
@@ -202,7 +141,10 @@ def test_restored_into_place_and_what_was_there_is_kept(lab: Lab, bdops: Bdops) 
     argv = ("es", "snapshot", "restore", "load", "--into-place", "--index", "orders", "--index", "customers")
     assert bdops(*argv).returncode == 2, "nobody is there to ask"
     plan = bdops(*argv, "--dry-run", "-o", "json").json["data"]["waves"]
-    assert f"customers: does not exist, and is created; orders: {documents['orders'] + 1:,} documents replaced" in plan[1]["note"]
+    assert (
+        f"customers: does not exist, and is created; orders: {documents['orders'] + 1:,} documents replaced"
+        in plan[1]["note"]
+    )
     assert "customers" not in counts(lab)
     done = bdops(*argv, "--yes", timeout_s=120)
     assert done.returncode == 0, done.stderr

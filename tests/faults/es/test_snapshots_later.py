@@ -13,11 +13,11 @@ from bdops.components.es.lab.api import any_node, node_of
 from bdops.components.es.lab.load import REPOSITORY, repository_dir
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
-from tests.faults.es.test_snapshots import PATH, as_it_was, counts, listed, names, put_back, taken
 from tests.support import job_control
+from tests.support.es.snapshots import PATH, counts, listed, names, put_back, restore_lab, taken
 from tests.support.plan_files import UNCHECKED, saved
 
-__all__ = ["as_it_was"]
+__all__ = ["restore_lab"]
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 

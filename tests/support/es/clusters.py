@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 
@@ -120,3 +120,16 @@ def after(state: EsState, moves: Iterable[ShardMove]) -> EsState:
         for s in state.servers or ()
     ]
     return replace(state, shards=tuple(shards), sizes=tuple(sizes), servers=tuple(servers))
+
+
+GB = 10**9
+
+
+def sized(state: EsState, sizes: Mapping[str, int], settings: Mapping[str, str] = DEFAULTS) -> EsState:
+    """Return the state with the given size in GB for every copy of each index."""
+    reported = [
+        ShardSize(index=s.index, shard=s.shard, node=s.node, docs=1, store_bytes=sizes[s.index] * GB)
+        for s in state.shards or ()
+        if s.node
+    ]
+    return replace(state, sizes=tuple(reported), settings=ClusterSettings(defaults=settings))

@@ -1,8 +1,7 @@
-"""What a secured lab's Elasticsearch lacks to store API keys: three parts for the analysis of text, as a plugin.
+"""A plugin with three stub text analysis components, which a secured lab needs to store API keys.
 
-The build from Maven Central comes without the module that has them (`analysis-common`), and the index of the security
-features (`.security`) names them, for the e-mail addresses of users. Nobody of the lab searches for these: the
-stand-ins let text through as it is.
+The build from Maven Central lacks the `analysis-common` module, but the `.security` index refers to these components
+for e-mail addresses. The lab never searches those, so the stubs pass text through unchanged.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from bdops.lab.lab import Lab
 FILTERS, TOKENIZERS = ("pattern_capture", "unique"), ("uax_url_email",)
 API = "org.elasticsearch.plugin.analysis"
 
-PACKAGE = "standins"  # a plugin is made a module, which takes no class without one
+PACKAGE = "standins"  # A plugin becomes a module, whose classes need a package.
 
 FILTER = """\
 package standins;
@@ -42,7 +41,7 @@ public class {kind} implements org.elasticsearch.plugin.analysis.TokenizerFactor
 
 
 def with_plugin(plain: Path, install: Callable[[Path], None]) -> Path:
-    """The distribution `plain` with a plugin, beside it in the cache; its files are the same ones, by hard links."""
+    """Return a hard-linked copy of the distribution `plain` with a plugin, next to it in the cache."""
     target = plain.with_name(f"{plain.name}-secured")
     if not target.is_dir():
         work = Path(tempfile.mkdtemp(prefix=".elasticsearch-", dir=plain.parent))
@@ -69,8 +68,8 @@ def install(lab: Lab, version: str, home: Path) -> None:
     plugin = home / "plugins" / "stand-ins"
     plugin.mkdir(parents=True)
     with zipfile.ZipFile(plugin / "stand-ins.jar", "w") as jar:
-        for one in sorted((classes / PACKAGE).iterdir()):
-            jar.write(one, f"{PACKAGE}/{one.name}")
+        for path in sorted((classes / PACKAGE).iterdir()):
+            jar.write(path, f"{PACKAGE}/{path.name}")
     about = {
         "name": "stand-ins",
         "description": "what .security names",

@@ -1,4 +1,4 @@
-"""The lab's own way to Elasticsearch: the component's client, on a node of the lab."""
+"""Clients for the lab's Elasticsearch nodes."""
 
 from __future__ import annotations
 
@@ -21,19 +21,19 @@ TIMEOUTS_S = (2, 20)
 
 
 def _instances(lab: Lab) -> Sequence[Instance]:
-    """As the inventory has them; of a secured lab for its own administrator, as bdops' user may not write documents."""
-    found = lab.deployment("es").instances
+    """Return the inventory's instances. A secured lab uses its administrator, because bdops' user may not write."""
+    instances = lab.deployment("es").instances
     if not lab.secure:
-        return found
+        return instances
     login: dict[str, Any] = {
         "user": security.ADMIN,
         "password": SecretRef(file=str(security.password_file(lab, security.ADMIN))),
     }
-    return [replace(i, settings=replace(i.settings, **login)) for i in found]
+    return [replace(i, settings=replace(i.settings, **login)) for i in instances]
 
 
 def node_of(lab: Lab, host: str) -> Node:
-    """The client of one host's node."""
+    """Return the client of a host's node."""
     from bdops.components.es.client.http import Node
 
     for instance in _instances(lab):
@@ -43,7 +43,7 @@ def node_of(lab: Lab, host: str) -> Node:
 
 
 def any_node(lab: Lab) -> Node:
-    """A node that answers and knows its master. Raises Unreachable when there is none."""
+    """Return a responding node that knows its master. Raises Unreachable if there is none."""
     from bdops.components.es.client.http import Node
 
     for timeout_s, instance in product(TIMEOUTS_S, _instances(lab)):
@@ -51,7 +51,7 @@ def any_node(lab: Lab) -> Node:
         try:
             view = node.get("_cluster/state/master_node", {"local": "true"}, timeout_s=timeout_s)
         except BdopsError:
-            continue  # Another one may do.
+            continue  # Try the next node.
         if view.get("master_node"):
             return node
     raise Unreachable("no Elasticsearch node of the lab answers and knows a master", hint="bdops lab status")

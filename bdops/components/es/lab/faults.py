@@ -1,4 +1,4 @@
-"""Faults of the lab's Elasticsearch; each makes one thing wrong that a check must find, and mends it again."""
+"""Faults for the lab's Elasticsearch. Each causes one problem that a check must detect, and can be healed."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def _await_status(lab: Lab, index: str, status: str) -> None:
 def _create(
     lab: Lab, index: str, *, replicas: int = 0, docs: int = 50, settings: Mapping[str, Any] | None = None
 ) -> None:
-    """A new index of one shard with some documents on disk."""
+    """Create an index of one shard, with some documents on disk."""
     node = any_node(lab)
     node.delete(index, timeout_s=CALL_S)
     body = {"settings": {"number_of_shards": 1, "number_of_replicas": replicas, **(settings or {})}}
@@ -56,7 +56,7 @@ def _create(
 
 
 def _write(lab: Lab, index: str, docs: int) -> None:
-    """Some new documents, in a segment of their own on the disk."""
+    """Write some documents into a new segment on disk."""
     node = any_node(lab)
     lines = "".join(f'{{"index":{{}}}}\n{{"number":{n},"text":"document {n}"}}\n' for n in range(docs))
     node.post(f"{index}/_bulk", lines, timeout_s=CALL_S)
@@ -69,7 +69,7 @@ def _delete(lab: Lab, index: str) -> None:
 
 
 def _shard_dir(lab: Lab, index: str, host: str) -> Path:
-    """The folder of shard 0 of an index on a host, in whichever data folder it is."""
+    """Return the directory of an index's shard 0 on a host, in any data path."""
     settings = any_node(lab).get(f"{index}/_settings", {"flat_settings": "true"}, timeout_s=CALL_S)
     uuid = settings[index]["settings"]["index.uuid"]
     for folder in data_dirs(lab, host):
@@ -79,7 +79,7 @@ def _shard_dir(lab: Lab, index: str, host: str) -> Path:
 
 
 def _holder(lab: Lab, index: str, *, primary: bool) -> str:
-    """The host of shard 0's primary or replica (nodes have their hosts' names)."""
+    """Return the host of shard 0's primary or replica. Nodes are named after their hosts."""
     state = any_node(lab).get(f"_cluster/state/routing_table,nodes/{index}", timeout_s=CALL_S)
     for copy in state["routing_table"]["indices"][index]["shards"]["0"]:
         if copy["primary"] is primary and copy["node"]:
@@ -100,7 +100,7 @@ def _make_yellow(lab: Lab, target: str | None) -> None:
 def _make_red(lab: Lab, target: str | None) -> None:
     """The only copy of an index's shard is removed from the disk of a node (default node3).
 
-    Closed first, for a running server holds its files open and would not miss them.
+    The index is closed first, because a running server holds its files open and would not notice.
     """
     host = lab.host_of(target, "node3")
     _create(lab, "fault-red", settings={"index.routing.allocation.require._name": host})
@@ -112,13 +112,13 @@ def _make_red(lab: Lab, target: str | None) -> None:
     _await_status(lab, "fault-red", "red")
 
 
-def _mend_replica(lab: Lab, target: str | None) -> None:
+def _heal_replica(lab: Lab, target: str | None) -> None:
     any_node(lab).post("_cluster/reroute", {}, {"retry_failed": "true"}, timeout_s=CALL_S)
     _await_status(lab, "fault-corrupted", "green")
     _delete(lab, "fault-corrupted")
 
 
-@FAULTS.add("es-shard-corrupted", shows=("ES_STATUS", "ES_UNASSIGNED_SHARDS"), heal=_mend_replica)
+@FAULTS.add("es-shard-corrupted", shows=("ES_STATUS", "ES_UNASSIGNED_SHARDS"), heal=_heal_replica)
 def _corrupt_replica(lab: Lab, target: str | None) -> None:
     """A file of a replica is changed on the disk.
 
@@ -127,7 +127,7 @@ def _corrupt_replica(lab: Lab, target: str | None) -> None:
     """
     index = "fault-corrupted"
     _create(lab, index, replicas=1, docs=0, settings={"index.allocation.max_retries": 1})
-    # A replica that is there from the start has both writes as segments of its own: something to merge.
+    # A replica that exists from the start has each write as a segment, so it has something to merge.
     _await_status(lab, index, "green")
     _write(lab, index, 50)
     _write(lab, index, 50)
@@ -158,7 +158,7 @@ def _restore_allocation(lab: Lab, target: str | None) -> None:
 
 @FAULTS.add("es-allocation-left", shows=("ES_ALLOCATION_SETTINGS",), heal=_restore_allocation)
 def _leave_allocation_off(lab: Lab, target: str | None) -> None:
-    """Shard allocation is left at `primaries`, as a broken-off restart would."""
+    """Shard allocation is left at `primaries`, as after an interrupted restart."""
     _set(lab, {ENABLE: "primaries"})
 
 
@@ -197,7 +197,7 @@ def _leave_voting_exclusion(lab: Lab, target: str | None) -> None:
     lab.wait("another master", lambda: all(map(follows_another, HOSTS)), EFFECT_S)
 
 
-# Room
+# Capacity
 
 
 def _set_watermarks(lab: Lab, low: str | None, high: str | None, flood: str | None) -> None:
@@ -220,29 +220,29 @@ def _blocked(lab: Lab) -> bool:
     return any(index["settings"].get(name) == "true" for index in settings.values())
 
 
-def _drain(lab: Lab, target: str | None) -> None:
+def _heal_flood(lab: Lab, target: str | None) -> None:
     _set_watermarks(lab, None, None, None)
     lab.wait("Elasticsearch to make the indices writable again", lambda: not _blocked(lab), EFFECT_S)
     _delete(lab, "fault-flooded")
 
 
-@FAULTS.add("es-read-only-block", shows=("ES_READ_ONLY_BLOCK", "ES_DISK"), heal=_drain)
+@FAULTS.add("es-read-only-block", shows=("ES_READ_ONLY_BLOCK", "ES_DISK"), heal=_heal_flood)
 def _flood(lab: Lab, target: str | None) -> None:
     """Every disk is over the flood stage, and indices are made read-only.
 
-    Elasticsearch itself blocks the indices at its next look at the disks; a block by hand it would take away.
+    Elasticsearch blocks the indices at its next disk check. It would remove a block that was set by hand.
     """
     _create(lab, "fault-flooded")
     _set_watermarks(lab, "1%", "2%", "3%")
     lab.wait("the flood stage to make indices read-only", lambda: _blocked(lab), EFFECT_S)
 
 
-def _enough_shards(lab: Lab, target: str | None) -> None:
+def _restore_shard_limit(lab: Lab, target: str | None) -> None:
     _set(lab, {SHARDS_PER_NODE: None})
 
 
-@FAULTS.add("es-shard-limit", shows=("ES_SHARD_LIMIT",), heal=_enough_shards)
-def _few_shards(lab: Lab, target: str | None) -> None:
+@FAULTS.add("es-shard-limit", shows=("ES_SHARD_LIMIT",), heal=_restore_shard_limit)
+def _lower_shard_limit(lab: Lab, target: str | None) -> None:
     """The cluster may have no more shards than it has."""
     shards = any_node(lab).get("_cluster/health", timeout_s=5)["active_shards"]
     _set(lab, {SHARDS_PER_NODE: str(max(1, shards // 3))})
@@ -260,13 +260,13 @@ def _skew(lab: Lab, target: str | None) -> None:
 # Snapshots
 
 
-def _find_repository(lab: Lab, target: str | None) -> None:
+def _register_repository(lab: Lab, target: str | None) -> None:
     register_repository(lab)
     _delete(lab, "fault-unsaved")
 
 
-@FAULTS.add("es-no-snapshot", shows=("ES_BACKUP_AGE",), heal=_find_repository)
-def _lose_repository(lab: Lab, target: str | None) -> None:
+@FAULTS.add("es-no-snapshot", shows=("ES_BACKUP_AGE",), heal=_register_repository)
+def _unregister_repository(lab: Lab, target: str | None) -> None:
     """The snapshot repository is no longer registered."""
     any_node(lab).delete(f"_snapshot/{REPOSITORY}", timeout_s=CALL_S)
     _create(lab, "fault-unsaved")
@@ -281,7 +281,7 @@ def _remove_partial_snapshot(lab: Lab, target: str | None) -> None:
 def _partial_snapshot(lab: Lab, target: str | None) -> None:
     """The last snapshot is PARTIAL.
 
-    An index whose shards may be nowhere makes the snapshot partial; then it is deleted.
+    A temporary index that cannot be allocated makes the snapshot partial.
     """
     register_repository(lab)
     settings = {"index.routing.allocation.require._name": "no-such-node"}

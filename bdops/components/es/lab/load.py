@@ -26,7 +26,7 @@ _LEVELS = ("INFO", "INFO", "INFO", "WARN", "ERROR")
 
 
 def repository_dir(lab: Lab) -> Path:
-    """Where the snapshots are: a folder that all nodes share."""
+    """Return the snapshot directory, which all nodes share."""
     return lab.folder / "es-snapshots"
 
 
@@ -67,7 +67,7 @@ def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
 
 
 def _batches(index: str, docs: int) -> Iterator[str]:
-    """Newline-delimited bulk requests, with ids, so that a second load replaces and does not double."""
+    """Yield bulk request bodies. Documents have IDs, so a second load replaces them."""
     for first in range(0, docs, BATCH):
         lines: list[str] = []
         for number in range(first, min(docs, first + BATCH)):

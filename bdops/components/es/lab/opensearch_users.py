@@ -1,6 +1,6 @@
-"""A secured lab's OpenSearch: its security plugin, with TLS between nodes and to clients, and the same users.
+"""The security plugin of a secured lab's OpenSearch: TLS between nodes and to clients, and the lab's users.
 
-The plugin has them in an index of its own, which it makes at the first start from the files that are written here.
+At its first start, the plugin builds its index from the files that are written here.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from bdops.lab.lab import Lab
 PLUGIN = "opensearch-security"
 
 Role = Mapping[str, Any]
-"""As the plugin has it, in `roles.yml`."""
+"""A role in the format of the plugin's `roles.yml`."""
 
 READER_ROLE: Role = {
     "cluster_permissions": ["cluster_monitor", "cluster:admin/repository/get", "cluster:admin/snapshot/get"],
@@ -30,11 +30,11 @@ OPERATOR_ROLE: Role = {
     "index_permissions": [{"index_patterns": ["*"], "allowed_actions": ["indices_all"]}],
 }
 ROLES: Mapping[str, Role] = {security.READER: READER_ROLE, security.OPERATOR: OPERATOR_ROLE}
-"""As docs/security.md has them."""
+"""The roles from docs/security.md."""
 
 
 def node_settings(hosts: Sequence[str]) -> dict[str, str]:
-    """Switches the plugin on. A certificate's subject says who is a node, and who may change the plugin's index."""
+    """Return the settings that enable the plugin. Certificate subjects identify nodes and the administrator."""
     settings = {
         "plugins.security.ssl.http.enabled": "true",
         "plugins.security.ssl.transport.enforce_hostname_verification": "false",
@@ -50,7 +50,7 @@ def node_settings(hosts: Sequence[str]) -> dict[str, str]:
 
 
 def prepare(lab: Lab, config: Path, home: Path) -> None:
-    """Write what the plugin makes its index from; what is not the lab's own is as the plugin brings it."""
+    """Write the files from which the plugin builds its index. Other files keep the plugin's defaults."""
     own = config / PLUGIN
     if own.exists():
         return
@@ -68,6 +68,6 @@ def _write(folder: Path, kind: str, name: str, content: Mapping[str, Any]) -> No
 
 
 def install(archive: Path, home: Path) -> None:
-    """Put the plugin into a distribution."""
+    """Install the plugin into a distribution."""
     with zipfile.ZipFile(archive) as content:
         content.extractall(home / "plugins" / PLUGIN)

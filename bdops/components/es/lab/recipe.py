@@ -1,4 +1,4 @@
-"""What the lab is told about Elasticsearch."""
+"""The lab recipe for Elasticsearch."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The versions of Elasticsearch and OpenSearch that a lab runs, and in what they differ."""
+"""The Elasticsearch and OpenSearch versions that a lab can run, and their differences."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EsRelease(Release):
-    """`product` is elasticsearch or opensearch, as its files are named; `version` the whole one.
+    """A release. `product` is elasticsearch or opensearch, as in its file names, and `version` is the full version.
 
-    modular: the server is a module, which gets its settings on its standard input (Elasticsearch 8).
-    xpack: it has the settings of Elastic's own extensions.
+    A `modular` server (Elasticsearch 8) reads its settings from standard input. `xpack` means that it has the settings
+    of Elastic's extensions.
     """
 
     product: str = "elasticsearch"

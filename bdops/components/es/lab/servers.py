@@ -1,8 +1,8 @@
-"""Elasticsearch in the lab: three nodes on node1 to node3, each master-eligible with two data folders.
+"""Elasticsearch in the lab: three master-eligible nodes on node1 to node3, each with two data paths.
 
-The server is run directly rather than through `bin/elasticsearch`. That launcher is a JVM of its own that starts
-the server as a child, so that a signal for the program would reach the launcher only; it is also a hundred megabytes
-and seconds of CPU for each node. What the launcher tells the server on its standard input is written here instead.
+The server runs directly, not through `bin/elasticsearch`. That launcher is a separate JVM, so signals would not reach
+the server, and it costs 100 MB and seconds of CPU per node. This module writes what the launcher would send to the
+server's standard input.
 """
 
 from __future__ import annotations
@@ -33,11 +33,11 @@ HEAP_MB = 256
 START_S = 600
 
 FEED = 'rm -f "$1" && mkfifo -m 600 "$1" && exec <>"$1" && cat "$2" >"$1" && shift 2 && exec "$@"'
-"""Starts a program with a file's content on its standard input, which never ends: the server stops at its end."""
+"""Runs a program with a file's content on standard input, and keeps that open, because the server stops at its end."""
 
 
 def home(lab: Lab) -> Path:
-    """The distribution, unpacked once into the cache."""
+    """Return the distribution, which is unpacked once into the cache."""
     from filelock import FileLock
 
     release = release_of(lab)
@@ -78,12 +78,12 @@ def log_dir(lab: Lab, host: str) -> Path:
 
 
 def is_new(lab: Lab) -> bool:
-    """Whether no node has ever stored a cluster state: only then may the cluster be bootstrapped."""
+    """Return whether no node has stored a cluster state yet. Only then may the cluster be bootstrapped."""
     return not any((folder / "_state").exists() for host in HOSTS for folder in data_dirs(lab, host))
 
 
 def node_settings(lab: Lab, host: str) -> dict[str, str]:
-    """A node's settings, lists as comma-separated text."""
+    """Return a node's settings, with lists as comma-separated text."""
     settings = {
         "cluster.name": lab.name,
         "node.name": host,
@@ -97,7 +97,7 @@ def node_settings(lab: Lab, host: str) -> dict[str, str]:
         "path.logs": str(log_dir(lab, host)),
         "path.repo": str(es_load.repository_dir(lab)),
         "node.store.allow_mmap": "false",
-        # Free bytes, for this machine's disk may well be fuller than the shares that a server is content with.
+        # Watermarks are in bytes, because this machine's disk may be fuller than the default percentages.
         "cluster.routing.allocation.disk.watermark.low": "512mb",
         "cluster.routing.allocation.disk.watermark.high": "256mb",
         "cluster.routing.allocation.disk.watermark.flood_stage": "128mb",
@@ -121,7 +121,7 @@ def node_settings(lab: Lab, host: str) -> dict[str, str]:
 
 
 def server_args(settings: Mapping[str, str], config: Path, logs: Path) -> bytes:
-    """What the launcher would write to the server's standard input.
+    """Return what the launcher would write to the server's standard input.
 
     In the order of `org.elasticsearch.bootstrap.ServerArgs` of 8.19: daemonize, quiet, no pid file, an empty
     keystore (its class, format version 7, no password, no bytes, no entries, not closed), settings, two folders.
@@ -136,7 +136,7 @@ def _text(text: str) -> bytes:
 
 
 def _length(number: int) -> bytes:
-    """Elasticsearch's variable-length integer: seven bits a byte, the lowest first."""
+    """Encode a variable-length integer as Elasticsearch does: seven bits per byte, the lowest first."""
     out = bytearray()
     while number > 127:
         out.append(number & 127 | 128)
@@ -166,7 +166,7 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
 
 
 def _write(file: Path, content: bytes) -> None:
-    """A file that is as it should be keeps its time: by that a server is known to be stale."""
+    """Write a file unless it is unchanged. Its modification time shows whether a server is stale."""
     if not file.exists() or file.read_bytes() != content:
         file.write_bytes(content)
 
@@ -176,7 +176,7 @@ def temp_dir(lab: Lab, host: str) -> Path:
 
 
 def java_command(lab: Lab, host: str) -> list[str]:
-    """The server's JVM, with the options that its own launcher finds it needs."""
+    """Return the server's JVM command, with the options that the launcher would add."""
     release = release_of(lab)
     return [
         java.require_version(release.java),
@@ -220,7 +220,7 @@ def _modular(lab: Lab) -> list[str]:
 
 
 def _classic(lab: Lab, host: str) -> list[str]:
-    """Elasticsearch 7 and OpenSearch: a class path, and the settings in files alone."""
+    """Return the options for Elasticsearch 7 and OpenSearch, which use a class path and settings files."""
     release, of = release_of(lab), home(lab)
     short = "es" if release.product == "elasticsearch" else "opensearch"
     main = {"es": "elasticsearch.bootstrap.Elasticsearch", "opensearch": "opensearch.bootstrap.OpenSearch"}[short]
@@ -261,7 +261,7 @@ def programs(lab: Lab) -> Sequence[Program]:
 
 
 def _fed(lab: Lab, host: str) -> list[str]:
-    """What gives a modular server its settings."""
+    """Return the command prefix that feeds a modular server its settings."""
     if not release_of(lab).modular:
         return []
     pipe, settings = lab.folder_of("es", host) / "stdin", config_dir(lab, host) / "server-args"
@@ -269,7 +269,7 @@ def _fed(lab: Lab, host: str) -> list[str]:
 
 
 def serves(lab: Lab, host: str) -> bool:
-    """Whether a node answers, and has found its master and all other nodes."""
+    """Return whether a node responds, and has found its master and all other nodes."""
     health = node_of(lab, host).get("_cluster/health", {"local": "true"}, timeout_s=2)
     return not health["timed_out"] and bool(health["number_of_nodes"] == len(HOSTS))
 
@@ -293,7 +293,7 @@ def start(lab: Lab, say: ProgressCallback) -> None:
             return True
 
         lab.wait("Elasticsearch to make an API key", has_key, START_S, of=everyone)
-    # Data of an earlier run is there again when every copy is: up to then a check would rightly complain.
+    # Wait for every copy of an earlier run's data, because checks would fail until then.
     lab.wait(
         "Elasticsearch's shards to be assigned",
         partial(is_settled, lab),
@@ -304,7 +304,7 @@ def start(lab: Lab, say: ProgressCallback) -> None:
 
 
 def healthy(lab: Lab) -> str | None:
-    """All shards have nodes, and nobody left a setting behind."""
+    """Return whether all shards are assigned and no stale setting remains."""
     node = any_node(lab)
     health = node.get("_cluster/health", timeout_s=5)
     if health["status"] != "green" or health["number_of_nodes"] != len(HOSTS):
@@ -334,7 +334,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
 
 
 def is_settled(lab: Lab) -> bool:
-    """Every shard has its node, and none is on the way."""
+    """Return whether every shard is assigned and none is moving."""
     health = any_node(lab).get("_cluster/health", timeout_s=5)
     moving = health["relocating_shards"] + health["initializing_shards"] + health["unassigned_shards"]
     return bool(moving == 0 and not health["timed_out"])

@@ -16,7 +16,7 @@ from bdops.lab import security
 from bdops.lab.lab import Lab
 
 Role = Mapping[str, Any]
-"""As Elasticsearch has it, in `roles.yml` and in its role API."""
+"""A role in the format of `roles.yml` and the role API."""
 
 READER_ROLE: Role = {"cluster": ["monitor", "monitor_snapshot"]}
 OPERATOR_ROLE: Role = {
@@ -24,14 +24,14 @@ OPERATOR_ROLE: Role = {
     "indices": [{"names": ["*"], "privileges": ["manage", "read"], "allow_restricted_indices": True}],
 }
 ROLES: Mapping[str, Role] = {security.READER: READER_ROLE, security.OPERATOR: OPERATOR_ROLE}
-"""As docs/security.md has them."""
+"""The roles from docs/security.md."""
 
 BCRYPT_ROUNDS = 6
-"""Few: every request with a password has it checked."""
+"""Low, because every request with a password is verified."""
 
 
 def node_settings(config: Path) -> dict[str, str]:
-    """Switches security on. The files are in the node's own configuration, outside of which it may read nothing."""
+    """Return the settings that enable security. A node can read only files in its configuration directory."""
     files = {
         "key": str(config / "node.key"),
         "certificate": str(config / "node.crt"),
@@ -45,7 +45,7 @@ def node_settings(config: Path) -> dict[str, str]:
 
 
 def write_certificate(lab: Lab, host: str, config: Path) -> None:
-    """A node's own, where it may read it."""
+    """Write a node's certificate where the node can read it."""
     own = security.pem(lab, host)
     for source, name in ((own.key, "node.key"), (own.certificate, "node.crt"), (security.ca_file(lab), "ca.crt")):
         shutil.copy(source, config / name)
@@ -62,8 +62,8 @@ def prepare(lab: Lab, config: Path) -> None:
 
 
 def write_roles(config: Path, roles: Mapping[str, Role]) -> None:
-    """Give a node its users' roles, which it notices within seconds."""
-    # JSON is YAML; a line each, as the server takes the file apart by lines.
+    """Write a node's user roles, which it reloads within seconds."""
+    # JSON is valid YAML. Each role gets one line, because the server splits the file by lines.
     text = "".join(f"{_role(user)}: {json.dumps(role)}\n" for user, role in roles.items())
     security.write_secret(config / "roles.yml", text)
 
@@ -73,14 +73,14 @@ def _role(user: str) -> str:
 
 
 def hashed(password: str) -> str:
-    """As both products store it."""
+    """Return a password hash in the format of both products."""
     import bcrypt
 
     return bcrypt.hashpw(password.encode(), bcrypt.gensalt(BCRYPT_ROUNDS, prefix=b"2a")).decode()
 
 
 def inventory(lab: Lab) -> dict[str, Any]:
-    """How bdops logs in: as `operator`."""
+    """Return the inventory settings that log bdops in as `operator`."""
     return {
         "scheme": "https",
         "ca": str(security.ca_file(lab)),
@@ -90,12 +90,12 @@ def inventory(lab: Lab) -> dict[str, Any]:
 
 
 def api_key_file(lab: Lab) -> Path:
-    """An API key with the operator's privileges, as the inventory's `api_key` wants it."""
+    """Return the file of an API key with the operator's privileges, in the format of the inventory's `api_key`."""
     return lab.folder / "security" / "es-api-key"
 
 
 def make_api_key(lab: Lab) -> None:
-    """Have the cluster make the key; once."""
+    """Create the API key, unless it exists."""
     if api_key_file(lab).exists():
         return
     body = {"name": "bdops", "role_descriptors": {_role(security.OPERATOR): OPERATOR_ROLE}}
