@@ -89,14 +89,14 @@ def compare_groups(lab: Lab, runs: int) -> int:
 def print_traffic(lab: Lab) -> None:
     """Print the requests and bytes of one check, by type of request."""
     exchanges: list[tuple[str, int, int]] = []
-    decode = Connection._decoded
+    decode = Connection._decode
 
     def counting(connection: Connection, request: Any, version: int, frame: bytes) -> Any:
         sent = len(request.encode(version=version, header=True, framed=True))
         exchanges.append((type(request).__name__.removesuffix("Request"), sent, len(frame) + 4))
         return decode(connection, request, version, frame)
 
-    with patch.object(Connection, "_decoded", counting):
+    with patch.object(Connection, "_decode", counting):
         read_state(lab.deployment("kafka"), timeout_s=60)
     print(f"{'one check':30}{'requests':>10}{'sent':>12}{'received':>12}")
     for kind in (*sorted({name for name, _, _ in exchanges}), "all"):

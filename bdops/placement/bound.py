@@ -121,15 +121,15 @@ def _surplus(work: Workspace, aim: int) -> NDArray[np.float64]:
 def _uncounted_excess(work: Workspace, forced: _Forced, over: NDArray[np.bool_]) -> NDArray[np.bool_]:
     """Mark [rows, width] the copies over a zone cap that no node's surplus or drain already accounts for."""
     excess = (work.origin >= 0) & ~forced.kept & ~np.append(work.topology.leaving, False)[work.origin]
-    found = np.zeros_like(excess)
+    uncounted = np.zeros_like(excess)
     rows = np.flatnonzero(any_in(excess))
     zone, counted = work.topology.zone, over | work.topology.leaving
     for row in rows.tolist():
         nodes = work.origin[row][work.origin[row] >= 0]
         for column in np.flatnonzero(excess[row]):
             near = nodes[zone[nodes] == zone[work.origin[row, column]]]
-            found[row, column] = not counted[near].any()
-    return found
+            uncounted[row, column] = not counted[near].any()
+    return uncounted
 
 
 def _by_zone(

@@ -120,9 +120,9 @@ def new_dirs(layout: Layout, request: Request, copies: NDArray[np.int16]) -> NDA
     """Return [rows, width] the data directory for each new copy on a node with several disks, else -1."""
     out = np.full((len(copies), max(layout.copies.shape[1], copies.shape[1])), -1, dtype=np.int32)
     disks = _disks(layout)
-    for found in _arrivals(layout, request, copies):
-        if len(disks.get(found.node, ())) > 1:
-            out[found.row, found.column] = np.where(found.disk >= 0, disks[found.node][found.disk], -1)
+    for arrival in _arrivals(layout, request, copies):
+        if len(disks.get(arrival.node, ())) > 1:
+            out[arrival.row, arrival.column] = np.where(arrival.disk >= 0, disks[arrival.node][arrival.disk], -1)
     return out
 
 
@@ -134,8 +134,8 @@ def peak_disk_usage(layout: Layout, request: Request, copies: NDArray[np.int16])
         for node, places in disks.items():
             total[node], usable[node] = dirs.total_bytes[places], dirs.usable_bytes[places]
     used = [a - b for a, b in zip(total, usable, strict=True)]
-    for found in _arrivals(layout, request, copies):
-        used[found.node] = used[found.node] + np.bincount(
-            np.maximum(found.disk, 0), weights=found.size, minlength=len(used[found.node])
+    for arrival in _arrivals(layout, request, copies):
+        used[arrival.node] = used[arrival.node] + np.bincount(
+            np.maximum(arrival.disk, 0), weights=arrival.size, minlength=len(used[arrival.node])
         )
     return [float((a / b).max()) if b.all() else None for a, b in zip(used, total, strict=True)]

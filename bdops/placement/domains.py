@@ -231,10 +231,10 @@ def _count_earlier(
 ) -> NDArray[np.int16]:
     """Count [rows, width], for each marked copy, the marked copies before it in the same row and domain."""
     at = [np.where(present[:, column], domain[copies[:, column]], -1) for column in range(copies.shape[1])]
-    found = np.zeros(copies.shape, dtype=np.int16, order="F")
+    counts = np.zeros(copies.shape, dtype=np.int16, order="F")
     for before, column in combinations(range(len(at)), 2):
-        found[:, column] += (at[before] == at[column]) & present[:, column]
-    return found
+        counts[:, column] += (at[before] == at[column]) & present[:, column]
+    return counts
 
 
 def capacities(layout: Layout, topology: Domains) -> NDArray[np.float64]:

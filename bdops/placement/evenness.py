@@ -68,9 +68,9 @@ def most_even(need: NDArray[np.int64], levels: tuple[DomainLevel, ...], base: ND
         if solved is None:
             raise AssertionError("no placement found for rows that fit their domains")
         amount = solved[0]
-        found = base + amount.sum(axis=0)
-        settled = (np.abs(found - load) < step * (_REACH - 2)) | (found == base)
-        load = found
+        new_load = base + amount.sum(axis=0)
+        settled = (np.abs(new_load - load) < step * (_REACH - 2)) | (new_load == base)
+        load = new_load
         if step > 1:
             step //= _REACH
         elif settled.all():

@@ -70,15 +70,15 @@ def loads(layout: Layout, copies: NDArray[np.int16], leaders: NDArray[np.int16])
     present = copies >= 0
     held = copies[present]
     factors = count_in(present)
-    found: Loads = {
+    totals: Loads = {
         "count": np.bincount(held, minlength=nodes).astype(np.float64),
         "bytes": _sums(held, np.repeat(layout.size_bytes, factors), nodes).astype(np.float64),
         "leaders": np.bincount(leaders, minlength=nodes).astype(np.float64),
     }
     if layout.bytes_in is not None:
         rates = np.repeat(layout.bytes_in, factors)
-        found["bytes-in"] = np.bincount(held, weights=rates, minlength=nodes).astype(np.float64)
-    return found
+        totals["bytes-in"] = np.bincount(held, weights=rates, minlength=nodes).astype(np.float64)
+    return totals
 
 
 def loads_before(layout: Layout) -> Loads:
@@ -215,6 +215,6 @@ def zones_of(layout: Layout) -> Iterator[tuple[str, NDArray[np.int64]]]:
 
 def _sums(index: NDArray[np.int16], values: NDArray[np.int64], length: int) -> NDArray[np.int64]:
     """Sum integers by index exactly. The floats of bincount would lose precision above 2^53."""
-    found = np.zeros(length, dtype=np.int64)
-    np.add.at(found, index, values)
-    return found
+    totals = np.zeros(length, dtype=np.int64)
+    np.add.at(totals, index, values)
+    return totals

@@ -72,23 +72,23 @@ def _least_needed(work: Workspace, row: int) -> int:
 
 def _take_excess(work: Workspace, taken: NDArray[np.int64]) -> NDArray[np.int64]:
     """Remove the copies over a zone cap, then those over an update domain cap that have somewhere better to go."""
-    found: list[int] = []
+    result: list[int] = []
     rows = np.flatnonzero((violations(work.copies, work.topology.zone, work.caps) > 0) & work.possible)
     for row in rows.tolist():
         while slots := _crowded(work, row, work.topology.zone, int(work.caps[row])):
             work.take(np.array(slots[:1], dtype=np.int64))
-            found.append(slots[0])
+            result.append(slots[0])
     if work.two_levels:
         worse = violations(work.copies, work.topology.update, work.update_caps) > 0
-        busy = np.unique(np.concatenate([taken, np.array(found, dtype=np.int64)]) // work.width)
+        busy = np.unique(np.concatenate([taken, np.array(result, dtype=np.int64)]) // work.width)
         worse[busy] = False
         for row in np.flatnonzero(worse & work.possible).tolist():
             for slot in _crowded(work, row, work.topology.update, int(work.update_caps[row])):
                 if work.allowed(np.array([slot], dtype=np.int64)).any():
                     work.take(np.array([slot], dtype=np.int64))
-                    found.append(slot)
+                    result.append(slot)
                     break
-    return np.array(found, dtype=np.int64)
+    return np.array(result, dtype=np.int64)
 
 
 def _crowded(work: Workspace, row: int, domain: NDArray[np.int32], cap: int) -> list[int]:
@@ -99,5 +99,5 @@ def _crowded(work: Workspace, row: int, domain: NDArray[np.int32], cap: int) -> 
     movable = (held[domain[at]] > cap) & work.topology.receivers[at]
     full = _fullness(work)[at] - _LEADER_STAYS * (at == work.leader[row])
     order = np.argsort(-full, kind="stable")
-    found: list[int] = (row * work.width + columns[order[movable[order]]]).tolist()
-    return found
+    result: list[int] = (row * work.width + columns[order[movable[order]]]).tolist()
+    return result

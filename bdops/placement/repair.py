@@ -216,10 +216,10 @@ class _Repairer:
         after = self._penalty(here, (work.load[:, here] - weight)[:, :, None])
         after = after + self._penalty(everyone, work.load[:, None, :] + weight[:, :, None])
         gain, cost = before - after, self.work.cost_of_moving(slots[:, None], everyone)
-        found = self._pick(gain, cost, allowed)
-        if found is None:
+        choice = self._pick(gain, cost, allowed)
+        if choice is None:
             return None
-        slot, to = found
+        slot, to = choice
         return _Step(float(gain[slot, to]), float(cost[slot, to]), ((int(slots[slot]), to),))
 
     def _partners(self, aim: int, node: int, spare: NDArray[np.float64]) -> list[int]:
@@ -255,10 +255,10 @@ class _Repairer:
         after = self._penalty(source, work.load[:, source] - weight)
         after = after + self._penalty(here, (work.load[:, here] + weight)[:, :, None])[:, 0]
         gain, cost = (before - after)[:, None], self.work.cost_of_moving(slots[:, None], here)
-        found = self._pick(gain, cost, allowed)
-        if found is None:
+        choice = self._pick(gain, cost, allowed)
+        if choice is None:
             return None
-        return _Step(float(gain[found]), float(cost[found]), ((int(slots[found[0]]), node),))
+        return _Step(float(gain[choice]), float(cost[choice]), ((int(slots[choice[0]]), node),))
 
     def _swap(self, aim: int, node: int, over: float) -> _Step | None:
         """Return the cheapest good swap of two copies with one of the likeliest partners."""
@@ -283,11 +283,11 @@ class _Repairer:
             possible &= (ours // work.width)[:, None] != (theirs // work.width)[None, :]
             gain = before - after
             cost = self.work.cost_of_moving(ours[:, None], there) + self.work.cost_of_moving(theirs[:, None], here).T
-            found = self._pick(gain, cost, possible)
-            if found is None:
+            choice = self._pick(gain, cost, possible)
+            if choice is None:
                 continue
-            value = float(gain[found])
-            if best is None or (value >= _GOOD * best.gain and float(cost[found]) < best.cost):
-                moves = ((int(ours[found[0]]), partner), (int(theirs[found[1]]), node))
-                best = _Step(value, float(cost[found]), moves)
+            value = float(gain[choice])
+            if best is None or (value >= _GOOD * best.gain and float(cost[choice]) < best.cost):
+                moves = ((int(ours[choice[0]]), partner), (int(theirs[choice[1]]), node))
+                best = _Step(value, float(cost[choice]), moves)
         return best

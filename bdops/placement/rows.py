@@ -20,18 +20,18 @@ def by_column(copies: NDArray[np.int16], rows: NDArray[np.int64]) -> NDArray[np.
 
 def count_in(marks: NDArray[np.bool_]) -> NDArray[np.int64]:
     """Count the marks in each row. Looping over columns is faster than numpy's sum over short rows."""
-    found = np.zeros(len(marks), dtype=np.int16)
+    result = np.zeros(len(marks), dtype=np.int16)
     for column in marks.T:
-        found += column
-    return found.astype(np.int64)
+        result += column
+    return result.astype(np.int64)
 
 
 def any_in(marks: NDArray[np.bool_]) -> NDArray[np.bool_]:
     """Return whether each row has a mark. Like `count_in`, this loops over columns for speed."""
-    found = np.zeros(len(marks), dtype=np.bool_)
+    result = np.zeros(len(marks), dtype=np.bool_)
     for column in marks.T:
-        found |= column
-    return found
+        result |= column
+    return result
 
 
 def added(before: NDArray[np.int16], after: NDArray[np.int16]) -> NDArray[np.bool_]:

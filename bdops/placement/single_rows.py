@@ -57,6 +57,6 @@ def _cheapest(problem: Placement, at: NDArray[np.bool_], rows: NDArray[np.int64]
         parts.append((tail, head, any_more, np.full_like(room, price * _TIES * most)))
     flow = cheapest_flow(np.concatenate([need, np.zeros(end - count, dtype=np.int64), [-need.sum()]]), arcs_of(*parts))
     assert flow is not None, "every row has as many receivers open as it needs"
-    found = np.zeros((count, at.shape[1]), dtype=np.bool_)
-    found[row, receiver] = flow.amount[: len(row)] > 0
-    return found
+    placed = np.zeros((count, at.shape[1]), dtype=np.bool_)
+    placed[row, receiver] = flow.amount[: len(row)] > 0
+    return placed

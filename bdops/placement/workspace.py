@@ -52,7 +52,7 @@ def aims(layout: Layout, request: Request, topology: Domains) -> tuple[Aim, ...]
     If nothing is balanced, return one aim of bytes without a band, so that required moves are still spread evenly.
     Raises ValueError if bytes-in is requested and the layout has no rates.
     """
-    found: list[Aim] = []
+    result: list[Aim] = []
     for name in ("bytes", "bytes-in", "count"):
         if name not in request.balance:
             continue
@@ -65,16 +65,16 @@ def aims(layout: Layout, request: Request, topology: Domains) -> tuple[Aim, ...]
             weight = layout.bytes_in.astype(np.float64)
         share = even_shares(layout, request, topology, weight, by_capacity=name == "bytes")
         low, high = requested_band(request, name, share, topology.receivers)
-        found.append(
+        result.append(
             Aim(name=name, weight=weight, share=share, low=low.astype(np.float64), high=high.astype(np.float64))
         )
-    if not found:
+    if not result:
         weight = layout.size_bytes.astype(np.float64)
         share = even_shares(layout, request, topology, weight, by_capacity=True)
-        found.append(
+        result.append(
             Aim(name="bytes", weight=weight, share=share, low=np.zeros_like(share), high=np.full_like(share, np.inf))
         )
-    return tuple(found)
+    return tuple(result)
 
 
 class Workspace:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bdops.checks.pages import with_texts
 from bdops.components.kafka.checks import CHECKS
 from bdops.components.kafka.checks.causation import CAUSATION, silence
-from bdops.components.kafka.client.permissions import missing_right
+from bdops.components.kafka.client.permissions import missing_permission
 from bdops.components.kafka.collect.endpoints import ENDPOINTS
 from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
@@ -18,7 +18,7 @@ from bdops.components.kafka.log_lines import LOG_RULES
 from bdops.components.kafka.operations.reassign.gate import RULES as MOVE_RULES
 from bdops.components.kafka.settings import Settings
 from bdops.components.kafka.state import KafkaState
-from bdops.components.kafka.views.watch import LISTS, TRACES
+from bdops.components.kafka.views.watch import CHANGE_TRACKING, LISTS
 from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
@@ -69,7 +69,7 @@ def discover(instance: Instance, timeout_s: float) -> Discovery:
     return discover_cluster(instance, timeout_s)
 
 
-def in_force(settings: Settings) -> object:
+def effective_settings(settings: Settings) -> object:
     """Return the effective settings, including those from a client properties file."""
     if settings.security.client_properties is None:
         return settings
@@ -99,7 +99,7 @@ COMPONENT = Component(
     discoverer=Discoverer(ask=discover, port="port", role="broker"),
     endpoints=ENDPOINTS,
     lists=LISTS,
-    changes=TRACES,
-    missing_permission=missing_right,
-    effective_settings=in_force,
+    changes=CHANGE_TRACKING,
+    missing_permission=missing_permission,
+    effective_settings=effective_settings,
 )

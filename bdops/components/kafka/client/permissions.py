@@ -23,7 +23,7 @@ def missing_acls(command: str, allowed: frozenset[int]) -> str | None:
     return f"the user needs the ACL {' and '.join(missing)} on Cluster" if missing else None
 
 
-def missing_right(deployment: Deployment, command: str, timeout_s: float) -> str | None:
+def missing_permission(deployment: Deployment, command: str, timeout_s: float) -> str | None:
     """Describe the cluster ACLs that the user lacks for a command. Topic and group ACLs are not checked."""
     from bdops.components.kafka.client.groups import allowed_on_cluster
     from bdops.components.kafka.collect.collector import connect_instance

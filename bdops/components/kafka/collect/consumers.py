@@ -14,7 +14,7 @@ from bdops.collect.parallel import read_all
 from bdops.components.kafka.client import groups as group_queries
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.facts.groups import group_lags
-from bdops.components.kafka.facts.lag import Condition, LagRules
+from bdops.components.kafka.facts.lag import Condition, GroupLag, LagRules
 from bdops.components.kafka.operations.offsets.commit import log_bounds
 from bdops.components.kafka.snapshots.collect import Brokers, opened_brokers
 from bdops.components.kafka.snapshots.queries import describe_topics
@@ -56,11 +56,7 @@ def lag(
     is_selected = matcher(pattern, (g.name for g in state.groups or ()))
     selected = [g for g in group_lags(state, LagRules()) if is_selected(g.group.name)]
     uncommitted = {g.group.name: [p.partition for p in g.partitions if p.committed is None] for g in selected}
-    wanted = {
-        g.group: [p.partition for p in g.partitions if p.condition is not Condition.LEFT and p.committed is not None]
-        for g in selected
-    }
-    wanted = {group: partitions for group, partitions in wanted.items() if partitions}
+    wanted = {g.group: partitions for g in selected if (partitions := _consumed_partitions(g))}
     unread = [key.partition("/")[2] for key in state.unread if key.startswith("groups/")]
     if pattern and not wanted and not unread:
         raise UsageError(f"--group {pattern}: no such group has committed offsets", hint="bdops kafka groups")
@@ -69,6 +65,10 @@ def lag(
     with opened_brokers(deployment, timeout_s) as brokers:
         rates = _measure(brokers, wanted, over_s, timeout_s) if wanted else {}
     return lag_report(rates, over_s, each_partition=each_partition, unread=unread, uncommitted=uncommitted)
+
+
+def _consumed_partitions(group: GroupLag) -> list[str]:
+    return [p.partition for p in group.partitions if p.condition is not Condition.LEFT and p.committed is not None]
 
 
 def _measure(

@@ -101,14 +101,14 @@ class Brokers:
             for broker_id, connection in self.connections.items()
         }
         answers = read_all(tasks, timeout_s=max(0.1, deadline - time.monotonic()))
-        found = {g: offsets.get(g.name, {}) for groups, offsets, _ in answers.values.values() for g in groups}
+        result = {g: offsets.get(g.name, {}) for groups, offsets, _ in answers.values.values() for g in groups}
         unread = [f"{who}: {why}" for who, why in answers.unread.items()]
         unread += [f"group {g}: {why}" for *_, failed in answers.values.values() for g, why in failed.items()]
         with suppress(NotAuthorised):
             offsets_topics = self.any(lambda c, d: state_queries.named_topics(c, [OFFSETS_TOPIC], d), deadline)
             silent = (p for topic in offsets_topics for p in topic.partitions if p.leader_id not in self.connections)
             unread += [f"the leader of {OFFSETS_TOPIC}-{p.partition_index} does not respond" for p in silent]
-        return found, format_list(unread, 2)
+        return result, format_list(unread, 2)
 
     def offsets_at(
         self, topics: Mapping[str, Any], times: Mapping[str, int], deadline: float, *, with_none: bool = False
@@ -129,7 +129,7 @@ class Brokers:
             for leader, subset in by_leader.items()
         }
         answers = read_all(tasks, timeout_s=max(0.1, deadline - time.monotonic()))
-        return {name: found for part in answers.values.values() for name, found in part.items()}
+        return {name: result for part in answers.values.values() for name, result in part.items()}
 
     def first_since(
         self, topics: Mapping[str, Any], times: Mapping[str, int], ends: Mapping[str, int], deadline: float
@@ -138,8 +138,8 @@ class Brokers:
 
         Partitions whose leader does not respond are omitted. Using their log end would skip all their records.
         """
-        found = self.offsets_at(topics, times, deadline, with_none=True)
-        return {p: ends[p] if at == state_queries.NO_RECORD else at for p, (at, _) in found.items() if p in ends}
+        result = self.offsets_at(topics, times, deadline, with_none=True)
+        return {p: ends[p] if at == state_queries.NO_RECORD else at for p, (at, _) in result.items() if p in ends}
 
 
 @contextmanager
@@ -187,9 +187,9 @@ def _errors_by_broker(
     silent: Mapping[str, str], broker_ids: Mapping[str, int], registered: Sequence[Broker]
 ) -> dict[str, str]:
     """Return the reason why each registered broker cannot be queried, by broker ID."""
-    found = {str(broker_ids[name]): why for name, why in silent.items() if name in broker_ids}
+    result = {str(broker_ids[name]): why for name, why in silent.items() if name in broker_ids}
     known = set(broker_ids.values())
-    return found | {str(b.id): "it is not in the inventory" for b in registered if b.id not in known}
+    return result | {str(b.id): "it is not in the inventory" for b in registered if b.id not in known}
 
 
 @dataclass
@@ -246,10 +246,10 @@ class _MetadataReader:
         }
 
     def _acls(self) -> dict[str, Any]:
-        found = self._any(queries.describe_acls)
-        if found is None:
+        result = self._any(queries.describe_acls)
+        if result is None:
             self.notes.append("the cluster has no authorizer, so there are no ACLs")
-        return found or {}
+        return result or {}
 
     def _voters(self) -> dict[str, Any]:
         if all(c.by_zookeeper for c in self.brokers.connections.values()):
@@ -270,7 +270,7 @@ class _MetadataReader:
             return {}
 
     def _brokers(self) -> None:
-        found: dict[str, Any] = {}
+        result: dict[str, Any] = {}
         deadline = min(self.deadline, time.monotonic() + request_timeout(CALL_S))
         tasks = {
             str(broker_id): partial(queries.broker_configs, connection, broker_id, deadline)
@@ -279,15 +279,15 @@ class _MetadataReader:
         answers = read_all(tasks, timeout_s=request_timeout(CALL_S))
         for broker in self.brokers.registered:
             name = str(broker.id)
-            found[name] = {"rack": broker.rack, "configs": {}, "secrets": [], **answers.values.get(name, {})}
+            result[name] = {"rack": broker.rack, "configs": {}, "secrets": [], **answers.values.get(name, {})}
             if name not in answers.values:
                 why = answers.unread.get(name) or self.brokers.silent.get(name, "not reachable")
                 self.unread[f"brokers/{name}"] = why
         try:
-            found[DEFAULT] = self._any(lambda c, d: queries.broker_configs(c, None, d))
+            result[DEFAULT] = self._any(lambda c, d: queries.broker_configs(c, None, d))
         except BdopsError as e:
             self.unread[f"brokers/{DEFAULT}"] = describe_error(e)
-        self.parts["brokers"] = found
+        self.parts["brokers"] = result
 
     def _groups(self) -> None:
         """Ask each broker for the groups that it coordinates. A fenced broker coordinates none."""
@@ -298,18 +298,18 @@ class _MetadataReader:
         }
         answers = read_all(tasks, timeout_s=request_timeout(CALL_S))
         fenced = {str(b.id) for b in self.brokers.registered if b.fenced}
-        found: dict[str, Any] = {}
+        result: dict[str, Any] = {}
         for groups, failed in answers.values.values():
-            found |= groups
+            result |= groups
             self.unread |= {f"groups/{name}": why for name, why in failed.items()}
         for broker in self.brokers.registered:
             name = str(broker.id)
             if name not in answers.values and name not in fenced:
                 why = answers.unread.get(name) or self.brokers.silent.get(name, "not reachable")
                 self.unread[f"groups/of broker {name}"] = why
-        self.parts["groups"] = found
-        ends = self._ask(dict.fromkeys(_committed_partitions(found), state_queries.LATEST))
-        for group in found.values():
+        self.parts["groups"] = result
+        ends = self._ask(dict.fromkeys(_committed_partitions(result), state_queries.LATEST))
+        for group in result.values():
             for name, entry in group["offsets"].items():
                 entry["log_end"] = ends[name][0] if name in ends else None
 
@@ -326,14 +326,14 @@ class _MetadataReader:
         is_supported = all(c.supports(ListOffsetsRequest, 7) for c in self.brokers.connections.values())
         for batch in split_into_batches(by_offset):
             entries = {name: by_offset[name, offset] for name, offset in batch.items()}
-            found = {}
+            result = {}
             if is_supported and time.monotonic() < until:
                 last = self._ask(dict.fromkeys(batch, state_queries.MAX_TIMESTAMP))
-                found = find_timestamps(batch, last, lambda times: self._ask(times, until), TIMESTAMP_ROUNDS)
+                result = find_timestamps(batch, last, lambda times: self._ask(times, until), TIMESTAMP_ROUNDS)
             for name, subset in entries.items():
-                missing += len(subset) if name not in found else 0
+                missing += len(subset) if name not in result else 0
                 for entry in subset:
-                    entry["timestamp_ms"] = found.get(name)
+                    entry["timestamp_ms"] = result.get(name)
         if missing:
             why = "the lookup timed out" if is_supported else "the lookup requires Kafka 3.0"
             self.notes.append(f"{plural(missing, 'committed offset')} without a record timestamp: {why}")
@@ -349,7 +349,7 @@ def _committed_partitions(groups: Mapping[str, Any]) -> set[str]:
 
 def _read_groups(connection: Connection, broker: int, deadline: float) -> tuple[dict[str, Any], dict[str, str]]:
     groups = group_queries.list_groups(connection, broker, deadline)
-    found: dict[str, Any] = {}
+    result: dict[str, Any] = {}
     failed: dict[str, str] = {}
     for at in range(0, len(groups), GROUPS_AT_ONCE):
         part = groups[at : at + GROUPS_AT_ONCE]
@@ -357,11 +357,11 @@ def _read_groups(connection: Connection, broker: int, deadline: float) -> tuple[
         failed |= errors
         for group in part:
             if group.name in offsets:
-                found[group.name] = {
+                result[group.name] = {
                     "type": group.type,
                     "state": group.state,
                     "offsets": {
                         name: {"offset": offset, "timestamp_ms": None} for name, offset in offsets[group.name].items()
                     },
                 }
-    return found, failed
+    return result, failed

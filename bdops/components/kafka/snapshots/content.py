@@ -154,8 +154,8 @@ def code_of(words: Mapping[int, str], word: str) -> int:
 
 def counts(metadata: Metadata) -> dict[str, int]:
     """Count the entries of each part."""
-    found = {name: len(metadata.part(name)) for name in PARTS if metadata.part(name)}
+    totals = {name: len(metadata.part(name)) for name in PARTS if metadata.part(name)}
     if DEFAULT in metadata.part("brokers"):
-        found["brokers"] -= 1
+        totals["brokers"] -= 1
     partitions = sum(len(t["partitions"]) for t in metadata.part("topics").values())
-    return found | ({"partitions": partitions} if partitions else {})
+    return totals | ({"partitions": partitions} if partitions else {})

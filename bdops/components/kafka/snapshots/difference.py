@@ -33,19 +33,19 @@ def differences(
     before: Metadata, after: Metadata, parts: Collection[str] = DRIFT_PARTS, topic: str | None = None
 ) -> tuple[Difference, ...]:
     """Return the differences, sorted by part and name. `topic` is a pattern that limits the topics."""
-    found: list[Difference] = []
+    result: list[Difference] = []
     for part in parts:
         olds, news = before.part(part), after.part(part)
         for name in sorted(olds.keys() | news.keys()):
             if topic is not None and part == "topics" and not fnmatchcase(name, topic):
                 continue
             if name not in news:
-                found.append(Difference(part=part, name=name, kind="removed"))
+                result.append(Difference(part=part, name=name, kind="removed"))
             elif name not in olds:
-                found.append(Difference(part=part, name=name, kind="added"))
+                result.append(Difference(part=part, name=name, kind="added"))
             else:
-                found += _changed(part, name, _FIELDS[part](olds[name]), _FIELDS[part](news[name]))
-    return tuple(found)
+                result += _changed(part, name, _FIELDS[part](olds[name]), _FIELDS[part](news[name]))
+    return tuple(result)
 
 
 def unknown_parts(before: Metadata, after: Metadata, parts: Collection[str] = DRIFT_PARTS) -> dict[str, str]:

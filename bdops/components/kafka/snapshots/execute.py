@@ -82,20 +82,20 @@ def _read_errors(live: Metadata, kind: str, items: Any) -> str:
     Steps that add something need no such test, because unread entries count as missing.
     """
     if kind in ("delete-topics", "add-partitions"):
-        found = live.unread_of("topics")
+        errors = live.unread_of("topics")
     elif kind == "delete-acls":
-        found = live.unread_of("acls")
+        errors = live.unread_of("acls")
     elif kind == "quotas":
-        found = live.unread_of("quotas")
+        errors = live.unread_of("quotas")
     elif kind == "configs":
         kinds = {r["type"] for r in items}
         names = {f"brokers/{r['name'] or DEFAULT}" for r in items if r["type"] == _BROKER}
-        found = {k: why for k, why in live.unread.items() if k in names}
-        found |= live.unread_of("topics") if _TOPIC in kinds else {}
-        found |= live.unread_of("resources") if kinds - {_TOPIC, _BROKER} else {}
+        errors = {k: why for k, why in live.unread.items() if k in names}
+        errors |= live.unread_of("topics") if _TOPIC in kinds else {}
+        errors |= live.unread_of("resources") if kinds - {_TOPIC, _BROKER} else {}
     else:
-        found = {}
-    return "; ".join(f"{key}: {why}" for key, why in found.items())
+        errors = {}
+    return "; ".join(f"{key}: {why}" for key, why in errors.items())
 
 
 def _missing_topics(live: Metadata, items: Any) -> list[str]:
@@ -146,12 +146,12 @@ def require_same_retention(live: Metadata, items: Any) -> None:
 def _current_configs(live: Metadata, resource: Mapping[str, Any]) -> Mapping[str, str]:
     kind, name = resource["type"], resource["name"]
     if kind == _TOPIC:
-        found: Mapping[str, str] = live.part("topics").get(name, {}).get("configs", {})
+        configs: Mapping[str, str] = live.part("topics").get(name, {}).get("configs", {})
     elif kind == _BROKER:
-        found = live.part("brokers").get(name or DEFAULT, {}).get("configs", {})
+        configs = live.part("brokers").get(name or DEFAULT, {}).get("configs", {})
     else:
-        found = live.part("resources").get(f"{CONFIG_RESOURCES[kind]} {name}", {})
-    return found
+        configs = live.part("resources").get(f"{CONFIG_RESOURCES[kind]} {name}", {})
+    return configs
 
 
 def _missing_quotas(live: Metadata, items: Any) -> list[str]:

@@ -24,7 +24,7 @@ def timestamps_to_look_up(snapshot: Metadata, live: Metadata, selection: Selecti
 
     A group that had consumed everything has no record timestamp, so it uses the time of the snapshot.
     """
-    found: dict[str, dict[str, int]] = {}
+    result: dict[str, dict[str, int]] = {}
     for group, body in snapshot.part("groups").items():
         for name, entry in body["offsets"].items():
             if not _uses_timestamp(snapshot, live, selection, name):
@@ -33,8 +33,8 @@ def timestamps_to_look_up(snapshot: Metadata, live: Metadata, selection: Selecti
             if time_ms is None and entry["offset"] == entry.get("log_end"):
                 time_ms = int(snapshot.taken_at.timestamp() * 1000)
             if time_ms is not None:
-                found.setdefault(group, {})[name] = time_ms
-    return found
+                result.setdefault(group, {})[name] = time_ms
+    return result
 
 
 def _uses_timestamp(snapshot: Metadata, live: Metadata, selection: Selection, partition: str) -> bool:
@@ -49,13 +49,13 @@ def restored_offsets(
     snapshot: Metadata, live: Metadata, selection: Selection, group: str, logs: Logs
 ) -> tuple[dict[str, int], list[str]]:
     """Return the offsets to commit for a group, and the partitions for which none could be determined."""
-    found: dict[str, int] = {}
+    result: dict[str, int] = {}
     unknown = []
     for name, entry in sorted(snapshot.part("groups")[group]["offsets"].items()):
         if not selection.has_topic(split_partition(name)[0]):
             continue
         if _is_created_by_restore(snapshot, live, selection, name):
-            found[name] = 0
+            result[name] = 0
             continue
         log_range = logs.ranges.get(name)
         by_time = _uses_timestamp(snapshot, live, selection, name)
@@ -63,8 +63,8 @@ def restored_offsets(
         if log_range is None or offset is None or offset > log_range[1]:
             unknown.append(name)
         else:
-            found[name] = max(offset, log_range[0])
-    return found, unknown
+            result[name] = max(offset, log_range[0])
+    return result, unknown
 
 
 def valid_offsets(live: Metadata, committed: Mapping[str, int], logs: Logs) -> set[str]:

@@ -50,12 +50,12 @@ def describe_topics(
     connection: Connection, deadline: float, names: Collection[str] | None = None
 ) -> dict[str, dict[str, Any]]:
     """Return all topics, or the named ones, with IDs, replicas and leaders. Raises NotAuthorised if some are hidden."""
-    found: dict[str, dict[str, Any]] = {}
+    result: dict[str, dict[str, Any]] = {}
     for topic in all_topics(connection, deadline) if names is None else named_topics(connection, names, deadline):
         if topic.error_code == _UNKNOWN_TOPIC:
             continue
         raise_for(topic.error_code, None, f"describe topic {topic.name}")
-        found[topic.name] = {
+        result[topic.name] = {
             "id": topic_id(topic.topic_id) or "",
             "internal": bool(topic.is_internal),
             "partitions": [
@@ -64,7 +64,7 @@ def describe_topics(
             ],
             "configs": {},
         }
-    return found
+    return result
 
 
 def topic_configs(connection: Connection, topics: Iterable[str], deadline: float) -> dict[str, dict[str, str]]:
@@ -140,7 +140,7 @@ def describe_acls(connection: Connection, deadline: float) -> dict[str, dict[str
     if response.error_code == _NO_AUTHORIZER:
         return None
     raise_for(response.error_code, response.error_message, "describe ACLs")
-    found = [
+    result = [
         {
             "resource_type": RESOURCE_TYPES.get(resource.resource_type, str(resource.resource_type)),
             "resource_name": resource.resource_name,
@@ -153,18 +153,18 @@ def describe_acls(connection: Connection, deadline: float) -> dict[str, dict[str
         for resource in response.resources
         for acl in resource.acls
     ]
-    return {acl_text(acl): acl for acl in found}
+    return {acl_text(acl): acl for acl in result}
 
 
 def describe_quotas(connection: Connection, deadline: float) -> dict[str, dict[str, Any]]:
     """Return all client quotas, keyed by their text. The name of a default entity is None."""
     response = connection.call(DescribeClientQuotasRequest(components=[], strict=False), deadline=deadline)
     raise_for(response.error_code, response.error_message, "describe client quotas")
-    found = {}
+    result = {}
     for entry in response.entries or ():
         entity = {e.entity_type: e.entity_name for e in entry.entity}
-        found[quota_text(entity)] = {"entity": entity, "values": {v.key: v.value for v in entry.values}}
-    return found
+        result[quota_text(entity)] = {"entity": entity, "values": {v.key: v.value for v in entry.values}}
+    return result
 
 
 def scram_users(connection: Connection, deadline: float) -> dict[str, list[str]]:

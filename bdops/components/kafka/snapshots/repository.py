@@ -108,8 +108,8 @@ class KafkaRepository(FileRepository):
             ranges = {p: (starts[p], ends[p]) for p in names if p in starts and p in ends}
             by_time: dict[tuple[str, str], int] = {}
             for group, times in timestamps_to_look_up(snapshot, live, selection).items():
-                found = brokers.first_since(live.part("topics"), times, ends, deadline)
-                by_time |= {(group, p): at for p, at in found.items()}
+                offsets = brokers.first_since(live.part("topics"), times, ends, deadline)
+                by_time |= {(group, p): at for p, at in offsets.items()}
         return Logs(ranges=ranges, by_time=by_time)
 
     def act(self, step: Step, name: str) -> Action:

@@ -203,10 +203,10 @@ def coordinator(connection: Connection, group: str, deadline: float) -> int:
     key_fields = {"coordinator_keys": [group]} if is_batched else {"key": group}
     while True:
         response = connection.call(FindCoordinatorRequest(key_type=0, **key_fields), deadline=deadline)
-        found = response.coordinators[0] if is_batched else response
-        if found.error_code not in _NO_COORDINATOR_YET:
-            raise_for(found.error_code, found.error_message, f"find the coordinator of group {group}")
-            return int(found.node_id)
+        entry = response.coordinators[0] if is_batched else response
+        if entry.error_code not in _NO_COORDINATOR_YET:
+            raise_for(entry.error_code, entry.error_message, f"find the coordinator of group {group}")
+            return int(entry.node_id)
         time.sleep(min(0.3, max(0.0, deadline - time.monotonic())))
 
 

@@ -222,8 +222,8 @@ def compare(broker: TempBroker, snapshot: Metadata) -> str:
     """
     deployment = broker.deployment()
     assert deployment is not None
-    found = read_metadata(deployment, timestamps=False)
-    mismatches = restore_differences(snapshot, found)
+    restored = read_metadata(deployment, timestamps=False)
+    mismatches = restore_differences(snapshot, restored)
     if mismatches:
         examples = "; ".join(f"{d.name} {d.field or d.kind}".strip() for d in mismatches[:5])
         raise OperationFailed(
@@ -243,11 +243,11 @@ def summarize(snapshot: Metadata) -> str:
     return ", ".join(f"{n} {name}" for name, n in numbers.items()) or "nothing"
 
 
-def restore_differences(snapshot: Metadata, found: Metadata) -> tuple[Difference, ...]:
+def restore_differences(snapshot: Metadata, restored: Metadata) -> tuple[Difference, ...]:
     """Return the differences between the snapshot and the restored broker, ignoring topic IDs."""
-    internal = {name for name, body in found.part("topics").items() if body["internal"]}
+    internal = {name for name, body in restored.part("topics").items() if body["internal"]}
     return tuple(
         d
-        for d in differences(for_single_broker(snapshot), found, PARTS)
+        for d in differences(for_single_broker(snapshot), restored, PARTS)
         if not (d.part == "topics" and (d.field == "id" or d.name in internal))
     )

@@ -35,18 +35,18 @@ class Deletions:
 
         All but topics may be patterns. Raises UsageError.
         """
-        found: dict[str, list[str]] = {kind: [] for kind in DELETIONS}
+        by_kind: dict[str, list[str]] = {kind: [] for kind in DELETIONS}
         for word in words:
             kind, _, name = word.partition("=")
-            if kind not in found or not name or (kind == "records" and not {"/", "*"} & set(name)):
+            if kind not in by_kind or not name or (kind == "records" and not {"/", "*"} & set(name)):
                 raise UsageError(f"--delete {word}", hint=_FORMS)
-            found[kind].append(name)
+            by_kind[kind].append(name)
         return cls(
-            topics=frozenset(found["topic"]),
-            configs=tuple(found["config"]),
-            acls=tuple(found["acl"]),
-            quotas=tuple(found["quota"]),
-            records=tuple(found["records"]),
+            topics=frozenset(by_kind["topic"]),
+            configs=tuple(by_kind["config"]),
+            acls=tuple(by_kind["acl"]),
+            quotas=tuple(by_kind["quota"]),
+            records=tuple(by_kind["records"]),
         )
 
     def of(self, part: str) -> bool:

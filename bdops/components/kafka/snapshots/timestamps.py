@@ -49,15 +49,15 @@ def find_timestamps(
     The offsets must be below the log ends. `last` has each partition's record with the largest timestamp, as (offset,
     timestamp). A consumer that seeks to a returned timestamp starts at or before the offset.
     """
-    found: dict[str, int] = {}
+    timestamps: dict[str, int] = {}
     ranges: dict[str, _Range] = {}
     first = look_up(dict.fromkeys((p for p in offsets if p in last), EARLIEST_MS))
     for name, (at, timestamp) in first.items():
         last_at, last_ms = last[name]
         if offsets[name] <= at:
-            found[name] = timestamp
+            timestamps[name] = timestamp
         elif offsets[name] >= last_at or timestamp == last_ms:
-            found[name] = last_ms
+            timestamps[name] = last_ms
         else:
             ranges[name] = _Range(timestamp, at, last_ms + 1, last_at)
     for number in range(rounds):
@@ -72,7 +72,7 @@ def find_timestamps(
             at, timestamp = answers[name]
             interval = ranges[name]
             if at == offsets[name]:
-                found[name] = timestamp
+                timestamps[name] = timestamp
                 del ranges[name]
                 continue
             if at < offsets[name]:
@@ -81,9 +81,9 @@ def find_timestamps(
                 interval.high_ms, interval.high_at = probe, at
             if interval.high_ms - interval.low_ms <= 1:
                 # Several records share this timestamp, and the wanted one is not the first of them.
-                found[name] = interval.low_ms
+                timestamps[name] = interval.low_ms
                 del ranges[name]
-    return found
+    return timestamps
 
 
 def _probe(interval: _Range, offset: int, *, halve: bool) -> int:

@@ -50,7 +50,7 @@ def _traits(state: KafkaState) -> Iterator[Attributes]:
         yield Attributes(SETTING, f"broker {broker}" if broker else "all brokers", values)
 
 
-TRACES: ChangeTracking[KafkaState] = ChangeTracking(
+CHANGE_TRACKING: ChangeTracking[KafkaState] = ChangeTracking(
     traits=_traits,
     blind="bdops compares only the settings that its checks read, and retention. "
     "`bdops kafka snapshot diff` compares all settings, ACLs and quotas",
