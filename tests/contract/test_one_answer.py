@@ -118,7 +118,7 @@ def budgets(state: Any, *rules: str) -> list[Budget]:
 def test_kafka_status_check_and_gate_agree_on_who_is_up(path: Path) -> None:
     state, checks = checked_state("kafka", path)
     view = KafkaView(state)
-    up = view.those(ServerStatus.UP)
+    up = view.with_status(ServerStatus.UP)
     shown = {row["server"] for row in rows(kafka_lists.status(state), "servers") if row["state"].startswith("up")}
     assert shown == set(map(short_name, up))
     assert (

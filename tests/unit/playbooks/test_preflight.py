@@ -108,7 +108,7 @@ def test_a_dry_run_finds_what_is_missing_and_does_nothing(host: Host, tmp_path: 
 
 def test_missing_permissions_are_parsed_from_server_responses() -> None:
     describe, alter = frozenset({8, 10}), frozenset({7, 8, 10})
-    assert kafka.missing_acls("drain", describe) == "the login needs the ACL Alter and AlterConfigs on Cluster"
+    assert kafka.missing_acls("drain", describe) == "the user needs the ACL Alter and AlterConfigs on Cluster"
     assert (kafka.missing_acls("restart", alter), kafka.missing_acls("snapshot create", describe)) == (None, None)
     assert "`manage`" in (es.missing_privilege(200, {"has_all_requested": False, "cluster": {"manage": False}}) or "")
     assert es.missing_privilege(200, {"cluster": {"manage": True}}) is None

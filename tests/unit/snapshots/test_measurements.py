@@ -157,7 +157,7 @@ def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, t
     )
     topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": ()} for name in ("orders", "audit")}
     metadata = Metadata(cluster="c", cluster_id="1", taken_at=NOON, parts={"topics": topics})
-    repository.files.write(replace(repository._written(ONE, metadata, 0), failed_drill="audit differs"))
+    repository.files.write(replace(repository._write(ONE, metadata, 0), failed_drill="audit differs"))
     server = TempServerArgs(id="one", destination=repository.destination, java="", class_path="", folder="")
     (target,) = kafka_drill(repository, "one", topic, NOON, lambda record: server).targets
     repository.mark("one", target.args["mark"])
