@@ -195,7 +195,7 @@ def test_an_index_stays_when_the_disks_have_room_by_the_time_of_its_step(lab: La
         ((step,),) = steps_in_waves("es", targets, GateFacts(names=frozenset()))
         said: list[str] = []
         context: Any = SimpleNamespace(say=said.append, wait=Event().wait)
-        actor._keeper()._change(steps.DELETE, step, context)
+        actor._retention()._change(steps.DELETE, step, context)
     finally:
         actor.close()
     assert (there(lab), said) == ({"1"}, [f"{P}-1 stays: the disks are not over 99.99 % any more"])

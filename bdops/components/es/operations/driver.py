@@ -31,6 +31,7 @@ from bdops.components.es.snapshots import placement, registration, restore
 from bdops.components.es.snapshots.indices import live_indices
 from bdops.components.es.snapshots.losses import restore_losses
 from bdops.components.es.snapshots.repository import EsRepository, NewSnapshot
+from bdops.components.es.snapshots.restore import InPlaceRestore
 from bdops.components.es.state import EsState
 from bdops.core.gate import GateFacts, Reason
 from bdops.core.loss import Effect, Loss, LossQuery
@@ -205,7 +206,7 @@ class EsDriver(BaseDriver):
         state, batch = self._fresh(), step_arguments(step, moves.Batch)
         return moves.move_obstacles(state, batch.moves, all_moves, stays_from=batch.stays_from)
 
-    def _restore_obstacles(self, wanted: restore.InPlaceRestore, job: Sequence[Step]) -> tuple[Reason, ...]:
+    def _restore_obstacles(self, wanted: InPlaceRestore, job: Sequence[Step]) -> tuple[Reason, ...]:
         state, node = self._fresh(), self.entry()
         pending_indices, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
         on_disk = set(serving).difference(red, wanted.deleted_first)

@@ -92,7 +92,7 @@ def size_limit(state: EsState, indices: Sequence[DatedIndex], request: Retention
 
 
 def _countable(indices: Sequence[DatedIndex], request: RetentionRequest) -> list[DatedIndex]:
-    counted = _countable(indices, request)
+    counted = [index for index in indices if index.dated_at and not any(map(request.excludes, index.facts.known_as))]
     if unknown := [index.facts.name for index in counted if index.size_bytes is None]:
         raise StateUnknown(f"the size of {format_list(unknown, 3)} is unknown", hint="bdops es indices list")
     return counted

@@ -60,7 +60,7 @@ def test_sizes_are_powers_of_1024_as_elasticsearch_counts(text: str, size_bytes:
 
 @pytest.mark.parametrize("text", ["", "gb", "-1gb", "ten", "10 gib!"])
 def test_an_invalid_size_is_refused(text: str) -> None:
-    with pytest.raises(ValueError, match="not a size"):
+    with pytest.raises(ValueError, match="not an Elasticsearch size"):
         parse_bytes(text)
 
 

@@ -244,7 +244,7 @@ def test_saved_moves_are_validated_against_the_cluster() -> None:
     for shards in (MOVING, DONE, []):
         assert words(shards) == ["logs[0] can no longer move from node1 to node3: its copies have changed"]
     large = ShardSize(index="logs", shard=0, node="node1", docs=1, store_bytes=2 << 30)
-    assert words(WAITING, sizes=(large,)) == ["the moves copy 2.0 GiB now, and the plan says 100 B"]
+    assert words(WAITING, sizes=(large,)) == ["the moves copy 2.0 GiB now, but the plan expected 100 B"]
     assert words(WAITING, settings=ClusterSettings(persistent={THRESHOLD: "3"})) == [f"{THRESHOLD} is 3 now"]
 
 

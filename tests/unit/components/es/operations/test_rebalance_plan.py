@@ -199,7 +199,7 @@ def test_a_budget_is_kept_and_a_larger_one_balances_better(until: bool) -> None:
     assert all(budget / 2 <= plan.moved_bytes <= budget for plan, budget in zip(plans, budgets, strict=True))
     reached = [fullest(after(state, plan.moves)) for plan in plans]
     assert reached[0] > reached[1] > reached[2]
-    assert "all that is asked takes" in plans[1].notes[-1]
+    assert "the full goal needs" in plans[1].notes[-1]
 
 
 def test_busy_shards_are_traded_for_small_quiet_ones() -> None:
@@ -214,11 +214,11 @@ def test_busy_shards_are_traded_for_small_quiet_ones() -> None:
     assert {m.index for m in moves if m.target == "node1"} == {"tiny", "small"}
 
 
-def test_a_bound_of_less_than_a_shard_gives_no_percentage() -> None:
+def test_a_bound_of_less_than_a_shard_gives_no_exact_percentage() -> None:
     state = small(zones=(4, 4, 4))
     report = plan_report(plan_rebalance(state, Goal(until=fullest(state) - 1e-5)), state, keep=False)
     assert report.facts["_gap"] > 1
-    assert "%" not in report.facts["_above the bound"]
+    assert report.facts["_above the bound"].startswith("over 100%")
 
 
 def test_a_plan_starts_with_change_risk_and_duration_and_shows_solver_details_only_when_verbose() -> None:

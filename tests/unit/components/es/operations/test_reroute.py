@@ -90,7 +90,7 @@ def test_a_copy_that_cannot_be_read_is_neither_good_nor_stale() -> None:
 
 def test_the_plan_names_the_loss_and_what_a_snapshot_has() -> None:
     found = Stores(verdict=NONE_VALID, stale=("node2", "node3"))
-    assert "on node3 is deleted. Whether a snapshot has the index is not" in plan.describe_loss(
+    assert "on node3 is deleted. It is unknown whether a snapshot has the index" in plan.describe_loss(
         LOST, STALE, ORDER, found
     )
     said = plan.describe_loss(replace(LOST, repositories=()), EMPTY, ORDER, found)
@@ -107,7 +107,7 @@ def test_the_plan_names_the_loss_and_what_a_snapshot_has() -> None:
         ("log*", 0, None, "node3", "there is no index log"),
         ("logs", 1, None, "node3", "has no shard 1"),
         ("logs", 0, None, "node3", "more than one node has a started copy"),
-        ("logs", 0, "node3", "node1", "node3 is no node that has a started copy"),
+        ("logs", 0, "node3", "node1", "node3 is not a node that has a started copy"),
         ("logs", 0, "node1", "node9", "node9 is not in the cluster"),
     ],
 )

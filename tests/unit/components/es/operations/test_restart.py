@@ -112,7 +112,7 @@ def test_consequences_count_primaries_name_indices_without_replicas_and_the_elec
     state = cluster(shards=shards)
     text = " | ".join(restart.consequences(state, [instance("node1")], "restart"))
     assert "1 primary of 2 shards move to replicas" in text
-    assert "away while their node is: alone" in text
+    assert "no other copy is started: alone" in text
     assert "node1 is the elected master" in text
     assert restart.consequences(state, [instance("node3")], "restart") == ()
     assert restart.consequences(state, [instance("node1")], "start") == ()
@@ -163,8 +163,8 @@ def test_a_node_is_back_when_it_is_a_member_with_a_new_start() -> None:
 @pytest.mark.parametrize(
     ("changed", "words"),
     [
-        ({"servers": ()}, "a place in the state"),
-        ({"members": None}, "the cluster's answer"),
+        ({"servers": ()}, "to appear in the state"),
+        ({"members": None}, "the list of members"),
         ({"members": ()}, "to join the cluster of node1"),
     ],
 )
