@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated, Any, Concatenate, ParamSpec
 
 import typer
 
@@ -18,6 +19,27 @@ from bdops.cli.options import (
     TextfileOption,
 )
 from bdops.cli.session import get_session
+
+if TYPE_CHECKING:
+    from bdops.core.report import Report
+
+Options = ParamSpec("Options")
+
+
+def show_report(
+    ctx: typer.Context,
+    component: str,
+    selector: str | None,
+    state_file: Path | None,
+    fields: frozenset[str] | None,
+    view: Callable[Concatenate[Any, Options], Report],
+    /,
+    *args: Options.args,
+    **options: Options.kwargs,
+) -> None:
+    """Collect these fields of a component's state, or load the state file, and show `view(state, ...)`."""
+    session = get_session(ctx)
+    session.show(view(session.state(component, selector, state_file, fields), *args, **options))
 
 
 def component_app(component: str) -> App:

@@ -85,7 +85,7 @@ def status(
     from bdops.lab import reports, status
 
     session = get_session(ctx)
-    session.show(reports.status(status.labs(name, timeout_s=session.timeout_s), one=name is not None))
+    session.show(reports.status(status.labs(name, timeout_s=session.timeout_s), single=name is not None))
 
 
 @app.command(at_once=True)

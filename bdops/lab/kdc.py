@@ -130,7 +130,7 @@ def prepare(lab: LabLayout, services: Sequence[str] = SERVICES, users: Sequence[
     config_file(lab).write_text(KRB5_CONF.format(realm=REALM, kdc=kdc))
     (directory / "kdc.conf").write_text(KDC_CONF.format(realm=REALM, kdc=kdc, folder=directory))
     for host in lab.hosts:
-        names = [f"{one.address} {host_name(one.name)}" for one in lab.hosts if one is not host]
+        names = [f"{other.address} {host_name(other.name)}" for other in lab.hosts if other is not host]
         own_entry = f"{host.address} {host_name(host.name)} {socket.gethostname()}"
         hosts_file(lab, host.name).write_text("\n".join(["127.0.0.1 localhost", own_entry, *names]) + "\n")
     marker, wanted = directory / "made", " ".join([*services, *users])

@@ -57,7 +57,7 @@ def acted(verb: str, done: Sequence[ProgramChange]) -> Report:
     )
 
 
-def status(statuses: Sequence[LabStatus], *, one: bool) -> Report:
+def status(statuses: Sequence[LabStatus], *, single: bool) -> Report:
     """List the labs and their servers. A lab that should be up and is impaired makes the status a warning."""
     rows = [
         {
@@ -103,7 +103,7 @@ def status(statuses: Sequence[LabStatus], *, one: bool) -> Report:
         facts={"_memory_bytes": memory_bytes},
         tables=(
             Table(name="labs", columns=lab_columns, rows=labs, empty="no labs: bdops lab up"),
-            *((Table(name="servers", columns=columns, rows=rows),) if rows or one else ()),
+            *((Table(name="servers", columns=columns, rows=rows),) if rows or single else ()),
         ),
     )
 

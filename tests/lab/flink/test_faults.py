@@ -24,7 +24,7 @@ CAUSES = {
     "flink-no-slots": ("FLINK_SLOTS", "wait for slots"),
     "flink-job-twice": ("FLINK_JOB_MISSING", "it runs 2 times"),
 }
-"""The last cause of what `why` tells first, and words of it."""
+"""The root cause that `why` reports first, and a part of its detail."""
 
 
 def last_cause(explained: dict[str, Any]) -> dict[str, Any]:
@@ -41,10 +41,10 @@ def test_a_fault_is_found_and_its_cause_is_named(
     def is_named() -> bool:
         checks = bdops("flink", "check", "-o", "json").json["data"]["checks"]
         assert set(fault.shows) <= {check["code"] for check in checks if check["severity"] in ("warning", "critical")}
-        told = bdops("why", f"{lab.name}/flink", "-o", "json").json["data"]["why"]
-        cause = last_cause(told[0])
-        assert cause["code"] == CAUSES[name][0], told
-        assert CAUSES[name][1] in f"{cause['objects']} {cause['detail']}", told
+        explanations = bdops("why", f"{lab.name}/flink", "-o", "json").json["data"]["why"]
+        cause = last_cause(explanations[0])
+        assert cause["code"] == CAUSES[name][0], explanations
+        assert CAUSES[name][1] in f"{cause['objects']} {cause['detail']}", explanations
         return True
 
     with counting(lab):

@@ -160,8 +160,8 @@ def test_a_version_that_cannot_read_the_state_loses_nothing(
         leader = ("flink", "restart", f"{flink_lab.name}/flink/{status['leader']}", "--yes")
         assert error_of(bdops, *leader)["code"] == "FLINK_NO_TAKEOVER"
         checks = bdops("flink", "check", "-o", "json").json["data"]["checks"]
-        for found in next(check["objects"] for check in checks if check["code"] == "FLINK_FAILOVER"):
-            Path(found["detail"].rpartition("file://")[2]).unlink()
+        for finding in next(check["objects"] for check in checks if check["code"] == "FLINK_FAILOVER"):
+            Path(finding["detail"].rpartition("file://")[2]).unlink()
         ok(bdops(*leader, "--accept-risk", "FLINK_NO_TAKEOVER", timeout_s=600))
         checks = bdops("flink", "check", "-o", "json").json["data"]["checks"]
         assert [check["severity"] for check in checks if check["code"] == "FLINK_FAILOVER"] == ["ok"]
@@ -195,4 +195,7 @@ def test_a_job_that_does_not_start_keeps_no_other_from_its_savepoint(
         flink_lab.wait("its end", lambda: len(flink.live_jobs(flink_lab)) == 1, 60)
     assert done.returncode == 7, done.stdout
     data = done.json["data"]
-    assert [[one["name"].split("-")[0] for one in data[key]] for key in ("steps", "failed")] == [[flink.JOB], ["sick"]]
+    assert [[step["name"].split("-")[0] for step in data[key]] for key in ("steps", "failed")] == [
+        [flink.JOB],
+        ["sick"],
+    ]

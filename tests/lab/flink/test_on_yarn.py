@@ -58,7 +58,7 @@ class Site:
         return done.json["errors"][0]
 
     def killed(self, when: str, page: str, *argv: str) -> tuple[str, ...]:
-        """Kill bdops at a request; the command that goes on."""
+        """Kill bdops at a request, and return the command that resumes."""
         done = self.run(when, page, *argv, module="tests.support.flink.killer")
         assert done.returncode == -9, done.stderr
         return "jobs", "resume", self.newest_job(), "--yes"
@@ -73,11 +73,13 @@ class Site:
 
     def kill_jobmanager(self) -> None:
         """Returns when YARN has noticed."""
-        before = self.yarn.told(self.session)["amContainerLogs"]
+        before = self.yarn.application_info(self.session)["amContainerLogs"]
         container = re.findall(r"container_\w+", before)[0]
         (file,) = self.yarn.lab.folder.glob(f"**/nmPrivate/{self.session}/{container}/{container}.pid")
         os.killpg(int(file.read_text()), signal.SIGKILL)
-        self.yarn.lab.wait("a new attempt", lambda: self.yarn.told(self.session).get("amContainerLogs") != before, 120)
+        self.yarn.lab.wait(
+            "a new attempt", lambda: self.yarn.application_info(self.session).get("amContainerLogs") != before, 120
+        )
 
 
 @pytest.fixture(scope="module")
@@ -127,12 +129,12 @@ def test_savepoints_are_proved_and_pruned(site: Site) -> None:
 
 
 def test_a_jobmanager_that_is_killed_after_the_submission_is_found_again(site: Site) -> None:
-    before = site.yarn.told(site.session)["amRPCAddress"]
+    before = site.yarn.application_info(site.session)["amRPCAddress"]
     with site.counting(jobs=2):
         resume = site.killed("after", "/run", *UPGRADE)
         site.kill_jobmanager()
         site.ok(*resume)
-    assert site.yarn.told(site.session)["amRPCAddress"] != before
+    assert site.yarn.application_info(site.session)["amRPCAddress"] != before
 
 
 def test_an_upgrade_goes_on_with_the_other_resourcemanager(site: Site) -> None:
@@ -182,7 +184,7 @@ def test_through_the_proxy_it_is_read_and_not_changed(site: Site) -> None:
     declared: dict[str, Any] = {JOB: {}, ALONE: {}}
     try:
         site.yarn.lab.wait("the checks", lambda: site.run("flink", "check", declared=declared).returncode == 0, START_S)
-        server = next(one for one in site.ok("flink", "status")["servers"] if hidden in one["server"])
+        server = next(row for row in site.ok("flink", "status")["servers"] if hidden in row["server"])
         assert (server["jobs"], server["problem"].partition(":")[0]) == (ALONE, "read through YARN's proxy")
         assert site.error("flink", "savepoint", "create", "--job", ALONE, "--yes")["code"] == "FLINK_ONLY_BY_PROXY"
         with site.counting(jobs=2):
@@ -219,5 +221,5 @@ def test_a_version_that_cannot_read_the_state_loses_nothing(site: Site) -> None:
         site.ok("jobs", "abort", site.newest_job(), "--yes")
         site.ok(*START)
     checks = site.run("flink", "check", "-o", "json").json["data"]["checks"]
-    (found,) = next(check["objects"] for check in checks if check["code"] == "FLINK_FAILOVER")
-    assert Path(found["detail"].rpartition("file://")[2]).exists()
+    (finding,) = next(check["objects"] for check in checks if check["code"] == "FLINK_FAILOVER")
+    assert Path(finding["detail"].rpartition("file://")[2]).exists()

@@ -23,7 +23,7 @@ def test_the_count_goes_on_while_a_taskmanager_is_stopped_and_started(
 
     flink.start(lab, lab.say)
     name = eventually(busy, 60)[0]
-    others = {one: pid for one, pid in job_control.pids(lab, "flink").items() if one != name}
+    others = {other: pid for other, pid in job_control.pids(lab, "flink").items() if other != name}
     try:
         with counting(lab):
             stopped = bdops("flink", "stop", name, "--yes", timeout_s=600)
@@ -43,6 +43,6 @@ def test_the_count_goes_on_while_a_taskmanager_is_stopped_and_started(
         flink.start(lab, lab.say)
 
 
-def test_one_server_tells_of_the_others(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:
+def test_the_cluster_is_discovered_from_one_server(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:
     first = optional_lab.host("node1").address
     assert roles_found(optional_bdops, "flink", first, tmp_path) == {"jobmanager": 1, "taskmanager": 3}

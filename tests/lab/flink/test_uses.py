@@ -55,8 +55,8 @@ def two_clusters(lab: Lab, file: Path, uses: list[str]) -> str:
     return str(file)
 
 
-def codes(told: list[dict[str, Any]]) -> list[str]:
-    return [code for one in told for code in (one["code"], *codes(one["because"]))]
+def codes(explanations: list[dict[str, Any]]) -> list[str]:
+    return [code for explanation in explanations for code in (explanation["code"], *codes(explanation["because"]))]
 
 
 def test_why_goes_from_a_job_to_a_partition_of_a_cluster_that_it_uses(
@@ -66,6 +66,8 @@ def test_why_goes_from_a_job_to_a_partition_of_a_cluster_that_it_uses(
         inventory = two_clusters(optional_lab, tmp_path / "inventory.yaml", uses)
         return codes(optional_bdops("why", "orders", "-o", "json", BDOPS_INVENTORY=inventory).json["data"]["why"])
 
-    found = eventually(lambda: "KAFKA_OFFLINE_PARTITIONS" in (told := chain(["events"])) and told, 120)
-    assert found.index("FLINK_JOB_RESTARTING") < found.index("KAFKA_OFFLINE_PARTITIONS") < found.index("HOST_SERVICE")
+    result = eventually(lambda: "KAFKA_OFFLINE_PARTITIONS" in (chain_codes := chain(["events"])) and chain_codes, 120)
+    assert (
+        result.index("FLINK_JOB_RESTARTING") < result.index("KAFKA_OFFLINE_PARTITIONS") < result.index("HOST_SERVICE")
+    )
     assert "KAFKA_OFFLINE_PARTITIONS" not in chain([])

@@ -30,10 +30,10 @@ HELD = ("trino-memory-full", "trino-queue-full", "trino-drain-stuck")
 
 
 def last_causes(explained: list[dict[str, Any]], passed: str) -> Iterator[str]:
-    for one in explained:
-        if one["code"] != passed:
-            own = [one["code"]] if one["code"].startswith("TRINO_") else []
-            yield from list(last_causes(one["because"], passed)) or own
+    for explanation in explained:
+        if explanation["code"] != passed:
+            own = [explanation["code"]] if explanation["code"].startswith("TRINO_") else []
+            yield from list(last_causes(explanation["because"], passed)) or own
 
 
 @pytest.mark.parametrize("fault", RECIPE.faults, ids=lambda fault: fault.name)
@@ -45,8 +45,8 @@ def test_a_fault_is_found_and_named(fault: Fault, optional_lab: Lab, optional_bd
     try:
         put_in = optional_bdops(*argv, timeout_s=900)
         assert put_in.returncode == 0, put_in.stderr
-        found = severities()
-        assert {code for code in fault.shows if found[code] in ("ok", "unknown")} == set(), found
+        current = severities()
+        assert {code for code in fault.shows if current[code] in ("ok", "unknown")} == set(), current
         why = optional_bdops("why", f"{optional_lab.name}/trino", "-o", "json").json["data"]["why"]
         assert set(last_causes(why, "TRINO_QUERY_RUNAWAY" if fault.name in HELD else "")) == {CAUSES[fault.name]}, why
     finally:

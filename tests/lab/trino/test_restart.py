@@ -57,7 +57,7 @@ def test_the_coordinator_needs_consent_and_waits_for_a_query_that_can_be_killed_
         assert lab.pid(servers.PROGRAM, servers.COORDINATOR) == pid
         killed = optional_bdops("trino", "kill", held, "--yes")
         assert killed.returncode == 0, killed.stderr
-        _, said = process.communicate(timeout=600)
-        assert process.returncode == 0, said
+        _, stderr = process.communicate(timeout=600)
+        assert process.returncode == 0, stderr
     assert lab.pid(servers.PROGRAM, servers.COORDINATOR) not in (None, pid)
     assert servers.healthy(lab) is None

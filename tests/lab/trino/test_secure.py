@@ -50,7 +50,7 @@ def test_by_kerberos_and_by_a_password_that_the_workers_do_not_get(secured: Lab)
         assert [s.error for s in state.servers or () if s.error] == []
 
 
-def test_a_wrong_password_is_told_and_no_server_is_down_for_it(secured: Lab) -> None:
+def test_a_wrong_password_is_reported_and_no_server_counts_as_down(secured: Lab) -> None:
     state = read_as(secured, **password(secured, READER))
     assert "401" in state.unread["nodes"]
     assert [s.error for s in state.servers or () if s.error] == []

@@ -42,6 +42,6 @@ def test_no_query_fails_when_a_worker_is_stopped_and_started(
         servers.start(lab, lab.say)
 
 
-def test_one_server_tells_of_the_others(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:
+def test_the_cluster_is_discovered_from_one_server(optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path) -> None:
     first = f"{optional_lab.host(servers.COORDINATOR).address}:{servers.PORT}"
     assert roles_found(optional_bdops, "trino", first, tmp_path) == {"coordinator": 1, "worker": 3}

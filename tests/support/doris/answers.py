@@ -164,7 +164,7 @@ class Cluster:
     usage: dict[str, object] = field(default_factory=dict)
     """Columns of `/dbs` that are not as usual."""
     time_zone: str | None = "CST"
-    """What it tells. Its times are in ZONE."""
+    """The data that the stand-in serves. Its times are in ZONE."""
     java_zone: str = "Asia/Shanghai"
     heard_ago_s: float = 3
     http_login: bool = False
@@ -220,24 +220,24 @@ class Cluster:
         if statement == "SHOW CATALOG RECYCLE BIN" and self.release != "0.15":
             dropped = ({"Type": kind, "Name": name, "DataSize": f"{gb}.000 GB"} for kind, name, gb in self.dropped)
             return table("Type Name DbId TableId PartitionId DropTime" + " DataSize" * (self.release == "3.0"), dropped)
-        if found := re.fullmatch(r"SHOW PROC '/(.*)'", statement):
-            return self._proc(found[1].split("/"))
+        if match := re.fullmatch(r"SHOW PROC '/(.*)'", statement):
+            return self._proc(match[1].split("/"))
         if statement.startswith("SHOW CREATE TABLE "):
             own = f',\n"min_load_replica_num" = "{self.min_load_replica_num}"' * (self.release == "3.0")
             text = f'CREATE TABLE `t` (`id` int)\nPROPERTIES (\n"in_memory" = "false"{own}\n);'
             return [["t", text]], ["Table", "Create Table"]
-        if found := re.fullmatch(
+        if match := re.fullmatch(
             r"SHOW REPLICA DISTRIBUTION FROM `shop`\.`(.*?)`( TEMPORARY PARTITION .`t`.)?", statement
         ):
-            holders = ("be1",) if found[2] else self.tables[found[1]][1]
+            holders = ("be1",) if match[2] else self.tables[match[1]][1]
             rows = ({"BackendId": be.id, "ReplicaNum": 8 * (name in holders)} for name, be in self.backends.items())
             return table("BackendId ReplicaNum ReplicaSize NumGraph NumPercent", rows)
-        if (found := re.fullmatch(r"SHOW REPLICA STATUS FROM `shop`\.`(.*)`", statement)) and self.views[found[1]]:
-            cells, columns = table("TabletId State Status", [{"Status": s} for s in ("OK", "OK", self.views[found[1]])])
-            is_short = self.release == "3.0" and self.views[found[1]] == "MISSING"  # MetadataViewer.getTabletStatus
+        if (match := re.fullmatch(r"SHOW REPLICA STATUS FROM `shop`\.`(.*)`", statement)) and self.views[match[1]]:
+            cells, columns = table("TabletId State Status", [{"Status": s} for s in ("OK", "OK", self.views[match[1]])])
+            is_short = self.release == "3.0" and self.views[match[1]] == "MISSING"  # MetadataViewer.getTabletStatus
             return [*cells[:-1], ["0", "MISSING"] if is_short else cells[-1]], columns
-        if found := re.fullmatch(r"SHOW (.*) FROM `shop`(?: WHERE STATE = 'PENDING')?", statement):
-            return self._jobs(found[1])
+        if match := re.fullmatch(r"SHOW (.*) FROM `shop`(?: WHERE STATE = 'PENDING')?", statement):
+            return self._jobs(match[1])
         if statement == "SHOW SNAPSHOT ON `nightly`":
             times = "\n".join(clock(ago_s, "%Y-%m-%d-%H-%M-%S") for ago_s in self.backups_ago_s)
             rows = [

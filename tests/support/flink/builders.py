@@ -42,8 +42,8 @@ def cluster(*jobs: Job, without: tuple[str, ...] = (), setup: Any = None, **chan
     taskmanagers = tuple(
         taskmanager for taskmanager in HEALTHY.taskmanagers or () if taskmanager.instance not in without
     )
-    told = {"jobs": jobs or HEALTHY.jobs, "jobmanagers": jobmanagers, "taskmanagers": taskmanagers}
-    return replace(HEALTHY, **{**told, **changes})
+    defaults = {"jobs": jobs or HEALTHY.jobs, "jobmanagers": jobmanagers, "taskmanagers": taskmanagers}
+    return replace(HEALTHY, **{**defaults, **changes})
 
 
 def results(state: FlinkState) -> tuple[CheckResult, ...]:

@@ -114,13 +114,13 @@ class OnYarn:
             "yarn.container-start-command-template": f"{start} %jvmmem% %class% %args% %redirects%",
         }
 
-    def told(self, id: str) -> Mapping[str, Any]:
-        """What YARN says of an application."""
-        found: Mapping[str, Any] = yarn.request(yarn.active(yarn.managers_of(self.lab)), f"/ws/v1/cluster/apps/{id}")
-        return dict(found["app"])
+    def application_info(self, id: str) -> Mapping[str, Any]:
+        """Return the ResourceManager's report on an application."""
+        response: Mapping[str, Any] = yarn.request(yarn.active(yarn.managers_of(self.lab)), f"/ws/v1/cluster/apps/{id}")
+        return dict(response["app"])
 
     def rest(self, id: str) -> Rest:
-        host, _, port = self.told(id)["amRPCAddress"].partition(":")
+        host, _, port = self.application_info(id)["amRPCAddress"].partition(":")
         return Rest(host, int(port), Settings(), timeout_s=60)
 
     def live_jobs(self, id: str) -> list[Mapping[str, Any]]:

@@ -64,10 +64,10 @@ def state_of(*workers: str, coordinator: str = "active", used_gib: float = 1, **
                 memory=Memory(max_bytes=10 * GIB, reserved_bytes=int(used_gib * GIB)),
             )
         )
-    told: dict[str, Any] = {"nodes": tuple(nodes), "queries": (), "ended": Ended(total=0), "catalogs": (LAKE,)}
+    defaults: dict[str, Any] = {"nodes": tuple(nodes), "queries": (), "ended": Ended(total=0), "catalogs": (LAKE,)}
     if coordinator != "active":
-        told = {"unread": dict.fromkeys(told, NO_COORDINATOR)}
-    return TrinoState(cluster="prod", taken_at=NOW, expected=tuple(expected), servers=tuple(servers), **told | more)
+        defaults = {"unread": dict.fromkeys(defaults, NO_COORDINATOR)}
+    return TrinoState(cluster="prod", taken_at=NOW, expected=tuple(expected), servers=tuple(servers), **defaults | more)
 
 
 def with_server(state: TrinoState, number: int, **changes: Any) -> TrinoState:

@@ -25,16 +25,16 @@ def test_a_coordinate_has_three_to_five_parts() -> None:
 
 def test_the_project_depends_on_exactly_the_artifacts_and_a_zip_brings_nothing_with_it() -> None:
     root = ET.fromstring(jars.pom("x", ["g:a:1", "g.h:b&c:2:zip"]))
-    found = root.findall(".//m:dependency", NS)
-    assert [d.findtext("m:artifactId", namespaces=NS) for d in found] == ["a", "b&c"]
-    assert [d.findtext("m:type", namespaces=NS) for d in found] == ["jar", "zip"]
-    assert [d.find("m:exclusions", NS) is not None for d in found] == [False, True]
+    dependencies = root.findall(".//m:dependency", NS)
+    assert [d.findtext("m:artifactId", namespaces=NS) for d in dependencies] == ["a", "b&c"]
+    assert [d.findtext("m:type", namespaces=NS) for d in dependencies] == ["jar", "zip"]
+    assert [d.find("m:exclusions", NS) is not None for d in dependencies] == [False, True]
 
 
 def test_another_version_is_another_folder_and_another_order_is_not(tmp_path: Path) -> None:
-    one = jars.cache_directory("x", ["g:a:1", "g:b:1"], tmp_path)
-    assert jars.cache_directory("x", ["g:b:1", "g:a:1"], tmp_path) == one
-    assert jars.cache_directory("x", ["g:a:1", "g:b:2"], tmp_path) != one
+    directory = jars.cache_directory("x", ["g:a:1", "g:b:1"], tmp_path)
+    assert jars.cache_directory("x", ["g:b:1", "g:a:1"], tmp_path) == directory
+    assert jars.cache_directory("x", ["g:a:1", "g:b:2"], tmp_path) != directory
 
 
 def fake_mvn(folder: Path, script: str) -> str:

@@ -36,7 +36,7 @@ def record(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> store.LabRecord:
         ("command not found", None),
     ],
 )
-def test_javas_version_is_read_from_what_it_says(text: str, version: int | None) -> None:
+def test_the_java_version_is_read_from_its_output(text: str, version: int | None) -> None:
     assert java.parse_version(text) == version
 
 
@@ -170,9 +170,9 @@ def test_the_documented_least_privileges_are_those_of_the_secured_labs_users(use
 
 
 def test_what_cannot_be_secured_is_refused_by_name_and_left_out_of_everything(record: store.LabRecord) -> None:
-    said: list[str] = []
+    messages: list[str] = []
     with pytest.raises(UsageError, match=r"hdfs 3\.5 cannot be secured"):
-        operations.up("y", ["hdfs", "kafka"], secure=True, say=said.append)
+        operations.up("y", ["hdfs", "kafka"], secure=True, say=messages.append)
     assert store.read("y") is None
     assert set(recipes.securable()) == {"zk", "kafka", "es", "trino", "hive"}
 
@@ -190,11 +190,11 @@ def test_a_certificate_is_of_its_authority_and_its_names_and_nobody_else_may_rea
     made = authority.issue(tmp_path, "node1", ("node1", "127.9.1.1"))
     ca = tmp_path / "ca.crt"
     ca.write_bytes(authority.pem)
-    found = subprocess.run(
+    result = subprocess.run(
         ["openssl", "verify", "-x509_strict", "-CAfile", ca, "-verify_ip", "127.9.1.1", made.certificate],
         capture_output=True, text=True,
     )  # fmt: skip
-    assert found.returncode == 0, found.stderr
+    assert result.returncode == 0, result.stderr
     other = tmp_path / "other.crt"
     other.write_bytes(security.CertificateAuthority.make("test").pem)
     assert subprocess.run(["openssl", "verify", "-CAfile", other, made.certificate], capture_output=True).returncode

@@ -39,8 +39,8 @@ def test_a_line_of_proc_net_tcp_is_a_listener_on_an_ipv4_address_or_on_all(
 def test_a_real_listener_is_seen_with_its_owner() -> None:
     with socket.create_server(("127.77.9.1", 0)) as server:
         port = server.getsockname()[1]
-        found = [listener for listener in listeners() if (listener.address, listener.port) == ("127.77.9.1", port)]
-        assert [network.owner(one) for one in found] == [os.getpid()]
+        matches = [listener for listener in listeners() if (listener.address, listener.port) == ("127.77.9.1", port)]
+        assert [network.owner(match) for match in matches] == [os.getpid()]
         assert busy_ports([("127.77.9.1", port)])[0].startswith(
             f"port {port} of 127.77.9.1 is taken by pid {os.getpid()}"
         )

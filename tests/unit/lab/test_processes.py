@@ -30,22 +30,22 @@ def sleeper(tmp_path: Path) -> Iterator[subprocess.Popen[bytes]]:
 
 
 def test_a_zombie_is_dead(sleeper: subprocess.Popen[bytes]) -> None:
-    one = processes.process(sleeper.pid)
-    assert one
-    assert processes.is_alive(one)
+    process = processes.process(sleeper.pid)
+    assert process
+    assert processes.is_alive(process)
     os.kill(sleeper.pid, signal.SIGKILL)
-    assert processes.wait_gone([one], 5) == []
+    assert processes.wait_gone([process], 5) == []
     assert processes.state_of(sleeper.pid) == "Z"
     assert processes.process(sleeper.pid) is None
 
 
 def test_a_process_that_started_at_another_time_is_not_signalled(sleeper: subprocess.Popen[bytes]) -> None:
-    one = processes.process(sleeper.pid)
-    assert one
-    earlier = Process(one.pid, one.start_ticks - 1)
+    process = processes.process(sleeper.pid)
+    assert process
+    earlier = Process(process.pid, process.start_ticks - 1)
     assert not processes.send(earlier, signal.SIGKILL)
-    assert processes.is_alive(one)
-    assert processes.send(one, signal.SIGKILL)
+    assert processes.is_alive(process)
+    assert processes.send(process, signal.SIGKILL)
 
 
 def test_a_lab_finds_its_own_by_the_mark_and_nobody_elses(sleeper: subprocess.Popen[bytes], tmp_path: Path) -> None:
@@ -55,14 +55,14 @@ def test_a_lab_finds_its_own_by_the_mark_and_nobody_elses(sleeper: subprocess.Po
 
 
 def test_a_paused_process_is_alive_and_paused(sleeper: subprocess.Popen[bytes]) -> None:
-    one = processes.process(sleeper.pid)
-    assert one
-    assert not processes.is_paused(one.pid)
-    processes.send(one, signal.SIGSTOP)
-    while not processes.is_paused(one.pid):
+    process = processes.process(sleeper.pid)
+    assert process
+    assert not processes.is_paused(process.pid)
+    processes.send(process, signal.SIGSTOP)
+    while not processes.is_paused(process.pid):
         time.sleep(0.01)
-    assert processes.is_alive(one)
-    assert processes.wait_gone([one], 0.2) == [one]
+    assert processes.is_alive(process)
+    assert processes.wait_gone([process], 0.2) == [process]
 
 
 def test_a_pid_file_counts_only_with_its_argument_in_the_command_line(
@@ -86,8 +86,8 @@ def test_descendants_are_children_and_theirs() -> None:
             time.sleep(0.02)
         below = processes.descendants(parent.pid)
         assert len(below) == 1
-        for one in below:
-            processes.send(one, signal.SIGKILL)
+        for process in below:
+            processes.send(process, signal.SIGKILL)
 
 
 def test_age_and_memory_are_those_of_the_process() -> None:

@@ -19,15 +19,15 @@ def host(tmp_path: Path) -> LabHost:
     return LabHost(name="node1", address="127.9.1.1", rack="r1", folder=tmp_path / "node1", runtime=tmp_path / "run")
 
 
-def as_supervisord_reads_it(folder: Path, one: LabHost, program: Program) -> object:
+def as_supervisord_reads_it(folder: Path, lab_host: LabHost, program: Program) -> object:
     from supervisor import options
 
-    for path in (one.programs_folder, one.logs, one.runtime):
+    for path in (lab_host.programs_folder, lab_host.logs, lab_host.runtime):
         path.mkdir(parents=True)
-    (one.programs_folder / "x.conf").write_text(program_config(one, program))
-    one.supervisor_config.write_text(supervisor_config(folder, one))
+    (lab_host.programs_folder / "x.conf").write_text(program_config(lab_host, program))
+    lab_host.supervisor_config.write_text(supervisor_config(folder, lab_host))
     read = options.ServerOptions()
-    read.realize(["-c", str(one.supervisor_config)])
+    read.realize(["-c", str(lab_host.supervisor_config)])
     configs = {p.name: p for group in read.process_group_configs for p in group.process_configs}
     assert set(configs) == {"sshd", "server"}
     return configs["server"]

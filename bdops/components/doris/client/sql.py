@@ -65,9 +65,9 @@ class SqlSession:
         Raises NotAuthorised for a missing privilege, Rejected with the first error, or Unreachable.
         """
         errors: list[Rejected] = []
-        for one in (statement, *others):
+        for candidate in (statement, *others):
             try:
-                return self._rows(one)
+                return self._rows(candidate)
             except Rejected as e:
                 errors.append(e)
         raise errors[0]

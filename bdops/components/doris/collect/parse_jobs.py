@@ -214,11 +214,11 @@ def partition_jobs(
     jobs = []
     for row in (row for row in rows if row["Enable"] == "true"):
         job = Job(kind=kind, database=database, name=row["TableName"], state=row["State"])
-        either = (timestamp(row.get("LastSchedulerTime", ""), one) for one in (zone, java_zone))
+        either = (timestamp(row.get("LastSchedulerTime", ""), candidate) for candidate in (zone, java_zone))
         visit = max((at for at in either if at and at - now < timedelta(seconds=FRESH_S)), default=None)
         actions = ("Create", "Drop") if job.state == "ERROR" else ("Create",)  # The error of a drop may be long over.
         messages = (row.get(f"Last{action}PartitionMsg", "") for action in actions)
-        error = one_line(" ".join(one for one in messages if one != "N/A"))
+        error = one_line(" ".join(candidate for candidate in messages if candidate != "N/A"))
         if job.state == "ERROR" or (error and "state is not NORMAL" not in error):
             jobs.append(replace(job, state="ERROR", error=error))
         elif visit and now - visit >= MAX_SCHEDULER_ROUND:

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
 
@@ -28,8 +28,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.doris.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.status(session.state("doris", selector, state, frozenset({"figures"}))))
+    show_report(ctx, "doris", selector, state, frozenset({"figures"}), lists.status)
 
 
 @app.command(reads=True)
@@ -48,10 +47,8 @@ def tablets(
     from bdops.components.doris.collect.collector import EXAMPLES
     from bdops.components.doris.views import lists
 
-    session = get_session(ctx)
     readings = frozenset({"databases", "repairs", "quotas", "views", "colocations", EXAMPLES})
-    cluster = session.state("doris", selector, state, readings)
-    session.show(lists.tablets(cluster, only_problems=problems))
+    show_report(ctx, "doris", selector, state, readings, lists.tablets, only_problems=problems)
 
 
 @app.command(reads=True)

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
 from bdops.components.es.commands import drain, indices, rebalance, repositories, reroute, snapshots
@@ -41,8 +41,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.es.views import tables
 
-    session = get_session(ctx)
-    session.show(tables.status(session.state("es", selector, state, tables.STATUS_FIELDS)))
+    show_report(ctx, "es", selector, state, tables.STATUS_FIELDS, tables.status)
 
 
 @app.command(reads=True)
@@ -53,8 +52,7 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
     """
     from bdops.components.es.views import tables
 
-    session = get_session(ctx)
-    session.show(tables.nodes(session.state("es", selector, state, tables.NODES_FIELDS)))
+    show_report(ctx, "es", selector, state, tables.NODES_FIELDS, tables.nodes)
 
 
 @app.command(reads=True)
@@ -72,9 +70,9 @@ def shards(
     """
     from bdops.components.es.views import tables
 
-    session = get_session(ctx)
-    collected = session.state("es", selector, state, tables.SHARDS_FIELDS)
-    session.show(tables.shards(collected, unassigned=unassigned, index=index, node=node))
+    show_report(
+        ctx, "es", selector, state, tables.SHARDS_FIELDS, tables.shards, unassigned=unassigned, index=index, node=node
+    )
 
 
 @app.command(reads=True)

@@ -72,9 +72,14 @@ def _unreachable_jobmanagers(state: FlinkState) -> list[Finding]:
         if not jobmanager.answers
     ]
     cut_off = [
-        Finding(short_name(one.name), Severity.WARNING, f"may be cut off from the leader: {one.cut_off}", (one.name,))
-        for one in jobmanagers
-        if one.cut_off
+        Finding(
+            short_name(standby.name),
+            Severity.WARNING,
+            f"may be cut off from the leader: {standby.cut_off}",
+            (standby.name,),
+        )
+        for standby in jobmanagers
+        if standby.cut_off
     ]
     return down + cut_off
 

@@ -129,7 +129,7 @@ class FlinkCluster:
         limit_s = self.settings.restart.savepoint_timeout_s if timeout_s is None else timeout_s
         began = heard = time.monotonic()
         while True:
-            trouble = ""
+            last_error = ""
             try:
                 if (result := probe()) is not None:
                     return result
@@ -137,13 +137,13 @@ class FlinkCluster:
             except Unreachable as e:
                 if time.monotonic() - heard > self.settings.restart.act_timeout_s:
                     raise
-                trouble = f": {e.message}"
+                last_error = f": {e.message}"
             if time.monotonic() - began > limit_s:
                 raise StillRunning(
-                    f"waited {format_duration(limit_s)} for {what}{trouble}",
+                    f"waited {format_duration(limit_s)} for {what}{last_error}",
                     where=self.deployment.name,
                     hint="Check the job with `bdops flink jobs`. To keep waiting, run `bdops jobs resume`.",
                     code="FLINK_NOT_IN_TIME",
                 )
-            context.waiting(what + trouble)
+            context.waiting(what + last_error)
             context.wait(POLL_S)

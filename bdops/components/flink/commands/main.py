@@ -7,9 +7,8 @@ from typing import Annotated, Any
 import typer
 
 from bdops.cli.application import Group
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
-from bdops.cli.session import get_session
 from bdops.components.flink.commands import jobs as job_commands
 
 
@@ -37,8 +36,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     from bdops.components.flink import gates
     from bdops.components.flink.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.status(session.state("flink", selector, state, gates.READINGS)))
+    show_report(ctx, "flink", selector, state, gates.READINGS, lists.status)
 
 
 @app.command(reads=True)
@@ -54,5 +52,4 @@ def jobs(
     """
     from bdops.components.flink.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.jobs(session.state("flink", selector, state, frozenset({"jobs"})), ended=ended))
+    show_report(ctx, "flink", selector, state, frozenset({"jobs"}), lists.jobs, ended=ended)

@@ -117,9 +117,9 @@ class FlinkDriver(BaseDriver):
     def consequences(self, state: FlinkState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
-    def verify_started(self, state: FlinkState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: FlinkState, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
-        return restart.verify_started(state, step.instance, act, baseline)
+        return restart.verify_started(state, step.instance, action, baseline)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         return tuple(planning.obstacles(self.read(timeout_s=request_timeout(READ_S)), step))
@@ -222,6 +222,6 @@ class FlinkDriver(BaseDriver):
             StaleSetting(component="flink", object=job.name, key="drill", value=job.id, harm=harm) for job in drills
         )
 
-    def clear(self, leftover: StaleSetting) -> None:
-        job = self.cluster.job(leftover.value)
-        restore.cancel(self.cluster.at(job.jobmanager if job else None), leftover.value)
+    def clear(self, setting: StaleSetting) -> None:
+        job = self.cluster.job(setting.value)
+        restore.cancel(self.cluster.at(job.jobmanager if job else None), setting.value)

@@ -91,7 +91,7 @@ def baseline(state: FlinkState) -> dict[str, Any]:
     }
 
 
-def verify_started(state: FlinkState, instance: str, act: str, before: Mapping[str, Any]) -> Progress:
+def verify_started(state: FlinkState, instance: str, action: str, before: Mapping[str, Any]) -> Progress:
     """Wait until the server is serving and, after a restart, each job runs from state that is no older than before."""
     manages = instance in facts.expected(state, JOBMANAGER)
     own = next((jobmanager for jobmanager in state.jobmanagers or () if jobmanager.name == instance), None)
@@ -101,7 +101,7 @@ def verify_started(state: FlinkState, instance: str, act: str, before: Mapping[s
         return pending(f"the leader's response: {state.unread.get('jobs') or state.unread.get('taskmanagers')}")
     if not facts.serving(state)[instance]:
         return pending("its registration")
-    if act != "restart" or (manages and not before.get("ha")):
+    if action != "restart" or (manages and not before.get("ha")):
         return DONE
     problems = (_recovery_problem(state, job_id, **recorded) for job_id, recorded in before.get("jobs", {}).items())
     problem = next(filter(None, problems), None)

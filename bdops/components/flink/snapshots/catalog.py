@@ -44,8 +44,8 @@ def read_statuses(deployment: Deployment, *, timeout_s: float) -> dict[str, Snap
     )  # a mounted folder may hang
     if results.unread:
         return dict.fromkeys(settings.jobs, SnapshotStatus(folder=str(folder.folder), error=results.unread["records"]))
-    standing = partial(_status, folder=str(folder.folder), settings=settings)
-    return {job: standing(of_job(results.values["records"], job)) for job in settings.jobs}
+    status_of = partial(_status, folder=str(folder.folder), settings=settings)
+    return {job: status_of(of_job(results.values["records"], job)) for job in settings.jobs}
 
 
 def _status(records: Sequence[SnapshotRecord], *, folder: str, settings: Settings) -> SnapshotStatus:

@@ -202,9 +202,9 @@ def failed_jobs(state: FlinkState) -> dict[str, str]:
 def _stop_target(state: FlinkState, saving: Saving) -> Target:
     if saving.application and not sessions.is_session(sessions.named(state, saving.application)):
         raise sessions.not_in_a_session(saving.application, saving.job_id, saving.folder, saving.then)
-    acts = (GATE, TRY_JAR, STOP) if saving.then else (GATE, STOP)
+    actions = (GATE, TRY_JAR, STOP) if saving.then else (GATE, STOP)
     note = f"{saving.job_id} writes {saving.id} to {saving.folder}, and ends"
-    return Target(name=f"stop {saving.job}", acts=acts, role="job", note=note, args=as_json(saving))
+    return Target(name=f"stop {saving.job}", acts=actions, role="job", note=note, args=as_json(saving))
 
 
 def _start_target(starting: Starting, source: str) -> Target:

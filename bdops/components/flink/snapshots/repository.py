@@ -119,7 +119,7 @@ class SavepointRepository:
 
     def act(self, step: Step, name: str) -> Action:
         """Except for creation and deletion, each action checks for itself what is already done."""
-        acts = {
+        actions = {
             CREATE: self.files.creation(partial(self._save, stop=False)),
             DELETE: self.files.deletion(self._delete),
             TRY_JAR: snapshot_action(self._try_jar, abandon=self._remove_tried_jar),
@@ -129,7 +129,7 @@ class SavepointRepository:
             COMPARE: recording_failures(Action(self._compare), self.mark, self._remove_drill),
             CLEAN_UP: snapshot_action(self._end_drill, abandon=self._drop_drill),
         }
-        return acts.get(name) or self.files.act(name)
+        return actions.get(name) or self.files.act(name)
 
     def _save(self, step: Step, context: ActionContext, *, stop: bool) -> None:
         saving = step_arguments(step, Saving)

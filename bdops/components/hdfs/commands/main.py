@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated, cast
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
 from bdops.components.hdfs.commands import decommission, disks, rebalance, snapshots, usage
@@ -30,8 +30,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     from bdops.components.hdfs.collect.collector import LISTED
     from bdops.components.hdfs.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.status(session.state("hdfs", selector, state, LISTED)))
+    show_report(ctx, "hdfs", selector, state, LISTED, lists.status)
 
 
 @app.command(reads=True)
@@ -48,8 +47,7 @@ def datanodes(
     from bdops.components.hdfs.collect.collector import LISTED
     from bdops.components.hdfs.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.datanodes(session.state("hdfs", selector, state, LISTED), with_problems=problems))
+    show_report(ctx, "hdfs", selector, state, LISTED, lists.datanodes, with_problems=problems)
 
 
 @app.command(reads=True)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
 from bdops.cli.session import Session, get_session
@@ -46,9 +46,8 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.hive.views import lists
 
-    session = get_session(ctx)
     readings = SERVERS | {"discovery", "transactions", "compactions"}
-    session.show(lists.status(session.state("hive", selector, state, readings)))
+    show_report(ctx, "hive", selector, state, readings, lists.status)
 
 
 @app.command(reads=True)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from bdops.cli.application import App
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.help import Task
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
@@ -70,8 +70,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.kafka.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.status(session.state("kafka", selector, state, lists.STATUS_FIELDS)))
+    show_report(ctx, "kafka", selector, state, lists.STATUS_FIELDS, lists.status)
 
 
 @app.command(reads=True)
@@ -111,9 +110,16 @@ def partitions(
         "off_preferred": off_preferred,
         "reassigning": reassigning,
     }
-    session = get_session(ctx)
-    collected = session.state("kafka", selector, state, lists.PARTITION_FIELDS)
-    session.show(lists.partitions(collected, wanted=[name for name, on in filters.items() if on], topic=topic))
+    show_report(
+        ctx,
+        "kafka",
+        selector,
+        state,
+        lists.PARTITION_FIELDS,
+        lists.partitions,
+        wanted=[name for name, on in filters.items() if on],
+        topic=topic,
+    )
 
 
 @app.command(reads=True)
@@ -135,9 +141,17 @@ def groups(
     """
     from bdops.components.kafka.views import lists
 
-    session = get_session(ctx)
-    collected = session.state("kafka", selector, state, lists.GROUP_FIELDS)
-    session.show(lists.groups(collected, lagging=lagging, group=group, each_partition=each_partition))
+    show_report(
+        ctx,
+        "kafka",
+        selector,
+        state,
+        lists.GROUP_FIELDS,
+        lists.groups,
+        lagging=lagging,
+        group=group,
+        each_partition=each_partition,
+    )
 
 
 @app.command("log-dirs", reads=True)
@@ -153,8 +167,7 @@ def log_dirs(
     """
     from bdops.components.kafka.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.log_dirs(session.state("kafka", selector, state, lists.LOG_DIR_FIELDS), offline=offline))
+    show_report(ctx, "kafka", selector, state, lists.LOG_DIR_FIELDS, lists.log_dirs, offline=offline)
 
 
 @leaders_app.command()

@@ -28,7 +28,7 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
                 trino.get("/v1/query?state=FINISHING")
         return f"Trino {info['version']}, {'coordinator' if info['coordinator'] else 'worker'}"
 
-    door = Endpoint(
+    endpoint = Endpoint(
         name="HTTP",
         probe=enter,
         address=instance.host.address,
@@ -39,7 +39,7 @@ def ports(instance: Instance) -> Sequence[Endpoint]:
         login=s.user or (None if s.token or s.kerberos else SOURCE),
         tls=s.tls,
     )
-    return [door]
+    return [endpoint]
 
 
 ENDPOINTS = Endpoints(of=ports, signatures=SIGNS)

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
 from bdops.cli.session import get_session
@@ -22,8 +22,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.trino.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.status(session.state("trino", selector, state, frozenset({"servers", "nodes", "queries"}))))
+    show_report(ctx, "trino", selector, state, frozenset({"servers", "nodes", "queries"}), lists.status)
 
 
 @app.command(reads=True)
@@ -44,8 +43,7 @@ def queries(
     """
     from bdops.components.trino.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.queries(session.state("trino", selector, state, frozenset({"queries"})), heavy=heavy, user=user))
+    show_report(ctx, "trino", selector, state, frozenset({"queries"}), lists.queries, heavy=heavy, user=user)
 
 
 @app.command(reads=True)
@@ -57,8 +55,7 @@ def failures(ctx: typer.Context, selector: SelectorArgument = None, state: State
     from bdops.components.trino.collect.collector import HISTORY
     from bdops.components.trino.views import lists
 
-    session = get_session(ctx)
-    session.show(lists.failures(session.state("trino", selector, state, frozenset({"ended", HISTORY}))))
+    show_report(ctx, "trino", selector, state, frozenset({"ended", HISTORY}), lists.failures)
 
 
 @app.command(reads=True)
@@ -75,9 +72,8 @@ def catalogs(
     from bdops.components.trino.collect.collector import NAMES_ONLY
     from bdops.components.trino.views import lists
 
-    session = get_session(ctx)
     readings = frozenset({"catalogs" if probe else NAMES_ONLY})
-    session.show(lists.catalogs(session.state("trino", selector, state, readings), probed=probe))
+    show_report(ctx, "trino", selector, state, readings, lists.catalogs, probed=probe)
 
 
 @app.command()

@@ -69,7 +69,7 @@ class TrinoDriver(BaseDriver):
     def consequences(self, state: TrinoState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
-    def verify_started(self, state: TrinoState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: TrinoState, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance
         return restart.verify_started(state, step.instance, baseline)
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.rolling import AcceptRisk, accepted_risks, plan_and_run
 from bdops.cli.session import get_session
@@ -29,9 +29,8 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.yarn.views import reports
 
-    session = get_session(ctx)
     readings = frozenset({"totals", "nodes", "nodemanagers", "figures"})
-    session.show(reports.status(session.state("yarn", selector, state, readings)))
+    show_report(ctx, "yarn", selector, state, readings, reports.status)
 
 
 @app.command(reads=True)
@@ -42,8 +41,7 @@ def nodes(ctx: typer.Context, selector: SelectorArgument = None, state: StateOpt
     """
     from bdops.components.yarn.views import reports
 
-    session = get_session(ctx)
-    session.show(reports.nodes(session.state("yarn", selector, state, frozenset({"nodes", "nodemanagers"}))))
+    show_report(ctx, "yarn", selector, state, frozenset({"nodes", "nodemanagers"}), reports.nodes)
 
 
 @app.command(reads=True)
@@ -54,8 +52,7 @@ def queues(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.yarn.views import reports
 
-    session = get_session(ctx)
-    session.show(reports.queues(session.state("yarn", selector, state, WORK)))
+    show_report(ctx, "yarn", selector, state, WORK, reports.queues)
 
 
 @app.command(reads=True)
@@ -74,11 +71,10 @@ def apps(
     """
     from bdops.components.yarn.views import reports
 
-    session = get_session(ctx)
     if waiting and failed:
         raise UsageError("--waiting and --failed cannot be combined", hint="Use one of them.")
     report = reports.failed_apps if failed else reports.waiting_apps if waiting else reports.apps
-    session.show(report(session.state("yarn", selector, state, WORK | {"ended"} if failed else WORK), queue, user))
+    show_report(ctx, "yarn", selector, state, WORK | {"ended"} if failed else WORK, report, queue, user)
 
 
 @app.command()

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from bdops.cli.component import component_app
+from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
 from bdops.components.zk.commands import maintenance, snapshots
@@ -26,8 +26,7 @@ def status(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.zk.views import reports
 
-    session = get_session(ctx)
-    session.show(reports.status(session.state("zk", selector, state, SERVERS)))
+    show_report(ctx, "zk", selector, state, SERVERS, reports.status)
 
 
 @app.command(reads=True)
@@ -38,8 +37,7 @@ def config(ctx: typer.Context, selector: SelectorArgument = None, state: StateOp
     """
     from bdops.components.zk.views import reports
 
-    session = get_session(ctx)
-    session.show(reports.config(session.state("zk", selector, state, SERVERS)))
+    show_report(ctx, "zk", selector, state, SERVERS, reports.config)
 
 
 @app.command(reads=True)

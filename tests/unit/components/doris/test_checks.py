@@ -292,10 +292,10 @@ CHAINS: dict[str, tuple[Change, ...]] = {
 def test_why_follows_a_symptom_to_its_cause(chain: str, tmp_path: Path) -> None:
     problems = find_problems(results_by_code(collect(tmp_path, *CHAINS[chain])).values())
     causes = CauseGraph(problems, COMPONENT.causation)
-    found = [next(p for p in problems if p.code == f"DORIS_{chain.split()[0]}")]
-    while links := causes.of(found[-1]):
-        found.append(links[0].cause)
-    assert [p.code.removeprefix("DORIS_") for p in found] == chain.split()
+    level = [next(p for p in problems if p.code == f"DORIS_{chain.split()[0]}")]
+    while links := causes.of(level[-1]):
+        level.append(links[0].cause)
+    assert [p.code.removeprefix("DORIS_") for p in level] == chain.split()
 
 
 def test_a_be_that_was_never_started_is_down_and_has_no_full_disk(tmp_path: Path) -> None:

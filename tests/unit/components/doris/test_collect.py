@@ -48,11 +48,11 @@ def test_shared_storage_lists_no_loads_and_that_is_no_problem(tmp_path: Path) ->
 
 
 def test_a_decommission_with_shared_storage_gets_no_advice_on_replicas(tmp_path: Path) -> None:
-    found = results_by_code(
+    result = results_by_code(
         collect(tmp_path, SHARED, configure("be4", draining=True), configure(wrong={"Unrecoverable": [3]}))
     )
-    assert found["DRAIN_STUCK"].severity is Severity.UNKNOWN
-    assert found["DRAIN_STUCK"].cause == "doris.drain.shared_storage"
+    assert result["DRAIN_STUCK"].severity is Severity.UNKNOWN
+    assert result["DRAIN_STUCK"].cause == "doris.drain.shared_storage"
 
 
 @pytest.mark.parametrize(
@@ -74,8 +74,8 @@ def test_dynamic_partitions(tmp_path: Path, ago_s: float, error: str, zone: str,
 def test_a_dead_fe_on_the_host_of_the_master() -> None:
     """FrontendsProcNode calls each FE on its own host alive."""
     row = {"Host": "fd00::1", "EditLogPort": "9010", "Role": "FOLLOWER", "IsMaster": "false", "Join": "true"}
-    found = parse.frontend({**row, "Alive": "true", "ErrMsg": "Connection refused"}, lambda *_: None, None)
-    assert (found.alive, found.address) == (False, "[fd00::1]:9010")
+    result = parse.frontend({**row, "Alive": "true", "ErrMsg": "Connection refused"}, lambda *_: None, None)
+    assert (result.alive, result.address) == (False, "[fd00::1]:9010")
     assert parse.frontend({**row, "Alive": "true", "ErrMsg": "Read timed out"}, lambda *_: None, None).alive
 
 
@@ -121,10 +121,10 @@ def test_unknown_colocation_groups_block_the_stop_of_a_be(tmp_path: Path) -> Non
     state = collect(tmp_path, configure(groups={"g": ""}))
     (group,) = state.colocations or ()
     late = replace(state, colocations=(replace(group, backends=None),))
-    for one in (late, replace(state, colocations=None, unread={"colocations": "no answer"})):
-        assert (gate_verdict(one, "be1"), gate_verdict(one, "fe1")) == ("unknown REPLICAS_UNKNOWN", "ok")
-        assert "groups not read" in lists.tablets(one).summary
-        assert "groups not read" in results_by_code(one)["TABLETS_UNHEALTHY"].summary
+    for variant in (late, replace(state, colocations=None, unread={"colocations": "no answer"})):
+        assert (gate_verdict(variant, "be1"), gate_verdict(variant, "fe1")) == ("unknown REPLICAS_UNKNOWN", "ok")
+        assert "groups not read" in lists.tablets(variant).summary
+        assert "groups not read" in results_by_code(variant)["TABLETS_UNHEALTHY"].summary
 
 
 def test_the_group_of_a_dropped_database_holds_up_no_be(tmp_path: Path) -> None:

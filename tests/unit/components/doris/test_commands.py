@@ -53,8 +53,8 @@ def test_status_tablets_and_doctor_of_a_saved_state(tmp_path: Path) -> None:
     states = {row["server"]: row["state"] for row in saved(tmp_path, "status").json["data"]["servers"]}
     assert (states["be1/be"], states["be3/be"], states["be4/be"]) == ("alive", "down", "decommissioning")
     assert saved(tmp_path, "tablets", "--problems").json["data"]["kinds"][0]["ids"] == [7, 8]
-    found = saved(tmp_path, "doctor")
-    assert (found.returncode, [row["kind"] for row in found.json["data"]["remains"]]) == (
+    report = saved(tmp_path, "doctor")
+    assert (report.returncode, [row["kind"] for row in report.json["data"]["remains"]]) == (
         6,
         ["setting", "decommission"],
     )
@@ -68,7 +68,7 @@ def test_a_state_that_knows_nothing_is_not_ok(command: str, tmp_path: Path) -> N
     assert bdops("doris", command, "--state", str(path), home=tmp_path).returncode == 3
 
 
-def test_nothing_that_changes_is_offered_and_the_help_says_what_is_not_verified(tmp_path: Path) -> None:
+def test_nothing_that_changes_is_offered_and_the_help_names_what_is_not_verified(tmp_path: Path) -> None:
     names = {command.name or command.callback.__name__ for command in app.registered_commands}
     assert names == {"check", "log", "can-stop", "status", "tablets", "doctor"}
     for words in ((), *((name,) for name in names)):
@@ -77,11 +77,11 @@ def test_nothing_that_changes_is_offered_and_the_help_says_what_is_not_verified(
 
 @pytest.fixture
 def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
-    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.90.1", eventually) as one:
-        yield one
+    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.90.1", eventually) as server:
+        yield server
 
 
-def test_host_maintain_refuses_beside_doris_and_host_restart_says_that_it_is_left(host: Host, tmp_path: Path) -> None:
+def test_host_maintain_refuses_beside_doris_and_host_restart_skips_it(host: Host, tmp_path: Path) -> None:
     ssh = {"user": host.ssh.user, "port": host.ssh.port, "keys": [*host.ssh.keys], "known_hosts": host.ssh.known_hosts}
     prod = {"ssh": ssh, "hosts": {"node1": {"address": host.address}}, "work_dir": str(tmp_path / "work")}
     path = tmp_path / "inventory.yaml"

@@ -132,7 +132,7 @@ def test_a_list_without_followers_allows_nothing(
 
 
 @pytest.mark.parametrize(
-    ("change", "host", "other", "said"),
+    ("change", "host", "other", "note"),
     [
         (configure("be1", disks={"/data/1": 40, "/data/2": None}), "be1", "be2", "its disk /data/2 is offline"),
         (configure("fe3", role="OBSERVER", runs=False), "fe1", "be1", "fe3/fe is down or far behind"),
@@ -141,12 +141,12 @@ def test_a_list_without_followers_allows_nothing(
         (configure(images={}), "fe1", "be1", "unknown whether the master writes its images"),
     ],
 )
-def test_an_allowed_stop_notes_startup_risks(tmp_path: Path, change: Change, host: str, other: str, said: str) -> None:
+def test_an_allowed_stop_notes_startup_risks(tmp_path: Path, change: Change, host: str, other: str, note: str) -> None:
     cluster = Cluster("3.0")
     change(cluster)
-    with served(cluster, tmp_path) as one:
-        notes = gate_facts(read_state(one.deployment, timeout_s=30, readings=READINGS)).notes
-    assert [said in notes.get(f"prod/doris/{name}/{name[:2]}", "") for name in (host, other)] == [True, False]
+    with served(cluster, tmp_path) as deployment:
+        notes = gate_facts(read_state(deployment.deployment, timeout_s=30, readings=READINGS)).notes
+    assert [note in notes.get(f"prod/doris/{name}/{name[:2]}", "") for name in (host, other)] == [True, False]
 
 
 def test_a_resource_group_keeps_a_replica_for_its_users(tmp_path: Path) -> None:

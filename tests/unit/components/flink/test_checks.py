@@ -81,24 +81,24 @@ def test_a_state_has_these_findings_and_no_others(case: str) -> None:
     assert wrong(state) == expected
 
 
-def test_a_wrong_password_says_nothing_of_the_cluster() -> None:
+def test_a_wrong_password_makes_all_checks_unknown() -> None:
     refused = tuple(JobManager(name=name, answers=None, error="HTTP 401") for name in (LEADER, STANDBY))
     state = cluster(jobmanagers=refused, jobs=None, taskmanagers=None, stuck_results=None)
     assert set(wrong(state).values()) == {"unknown"}
 
 
 def chain(state: FlinkState, target: str, *others: CheckResult) -> list[str]:
-    def codes(one: Explanation) -> list[str]:
-        return [one.code, *(codes(one.because[0]) if one.because else [])]
+    def codes(explanation: Explanation) -> list[str]:
+        return [explanation.code, *(codes(explanation.because[0]) if explanation.because else [])]
 
     problems = find_problems((*results(state), *others))
     return codes(CauseGraph(problems, causation()).explain(matching(problems, target))[0])
 
 
 def critical(code: str, object: str) -> CheckResult:
-    found = (Finding(object, Severity.CRITICAL, "it is wrong"),)
+    findings = (Finding(object, Severity.CRITICAL, "it is wrong"),)
     subject = f"prod/{code.partition('_')[0].lower()}"
-    return CheckResult(code=code, severity=Severity.CRITICAL, subject=subject, summary="", objects=found)
+    return CheckResult(code=code, severity=Severity.CRITICAL, subject=subject, summary="", objects=findings)
 
 
 def test_old_checkpoints_lead_to_missing_slots_and_lost_taskmanagers() -> None:

@@ -31,13 +31,13 @@ def planned(
     folder: Path, records: list[SnapshotRecord], runs: list[Job], source: str | None = None, **options: Any
 ) -> list[Target]:
     (jar := folder / "orders.jar").touch()
-    vault: Any = SimpleNamespace(
+    repository: Any = SimpleNamespace(
         cluster=SimpleNamespace(settings=Settings(jobs={"orders": JobSettings(jar=str(jar), args=ARGS)})),
         files=SimpleNamespace(records=lambda: records),
         ended_runs=lambda name: runs,
         destination="/list",
     )
-    return plan_start(vault, cluster(jobs=tuple(runs)), "orders", StartOptions(**options), source, fresh=False)
+    return plan_start(repository, cluster(jobs=tuple(runs)), "orders", StartOptions(**options), source, fresh=False)
 
 
 def start_of(*arguments: Any, **options: Any) -> Starting:
@@ -62,9 +62,9 @@ def start_of(*arguments: Any, **options: Any) -> Starting:
 def test_a_stop_lists_its_jobs_and_which_do_not_come_back(
     state: FlinkState, server: str, expected: list[str | None]
 ) -> None:
-    found = list(losses.interrupted_jobs(state, server))
-    assert [None if loss.recovery else loss.rule for loss in found] == expected
-    assert {loss.amount for loss in found} <= {ORDERS.tasks if state.jobs else None}
+    reported = list(losses.interrupted_jobs(state, server))
+    assert [None if loss.recovery else loss.rule for loss in reported] == expected
+    assert {loss.amount for loss in reported} <= {ORDERS.tasks if state.jobs else None}
 
 
 @pytest.mark.parametrize(
@@ -75,8 +75,8 @@ def test_a_stop_lists_its_jobs_and_which_do_not_come_back(
 def test_a_start_is_refused_if_flink_may_have_forgotten_a_later_run(
     tmp_path: Path, runs: list[Job], source: str | None, rules: list[str]
 ) -> None:
-    found = losses.forgotten_runs(cluster(jobs=tuple(runs)), start_of(tmp_path, [STOPPED], runs, source))
-    assert [reason.rule for reason in unrequested("flink job start", found)] == rules
+    reported = losses.forgotten_runs(cluster(jobs=tuple(runs)), start_of(tmp_path, [STOPPED], runs, source))
+    assert [reason.rule for reason in unrequested("flink job start", reported)] == rules
 
 
 def test_dropped_state_is_listed_and_its_savepoint_is_held(tmp_path: Path) -> None:
@@ -110,7 +110,7 @@ def test_a_sink_that_commits_is_found_in_a_job_graph() -> None:
 
 
 @pytest.mark.parametrize(
-    ("description", "found"),
+    ("description", "reported"),
     [
         ("Map<br/>+- Sink: Unnamed<br/>", ["Sink: Unnamed"]),
         ("Map<br/>+- Sink: orders Writer<br/>", ["Sink: orders Writer"]),
@@ -120,5 +120,5 @@ def test_a_sink_that_commits_is_found_in_a_job_graph() -> None:
         ("Map<br/>:- Sink: Print to Std. Out<br/>+- Sink: Discard<br/>", []),
     ],
 )
-def test_a_legacy_sink_may_commit_unless_its_name_says_that_it_discards(description: str, found: list[str]) -> None:
-    assert committers([{"description": description}]) == found
+def test_a_legacy_sink_may_commit_unless_it_is_named_as_discarding(description: str, reported: list[str]) -> None:
+    assert committers([{"description": description}]) == reported

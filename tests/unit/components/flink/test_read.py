@@ -50,20 +50,20 @@ Pages = dict[str, Any]
 @contextmanager
 def served() -> Iterator[Pages]:
     """What a server answers, by page. `port` is its port, `takes_s` its delay, `hangs` the end of pages that do."""
-    told: Pages = deepcopy({page: ANSWERS[name] for page, name in PAGES.items()})
+    responses: Pages = deepcopy({page: ANSWERS[name] for page, name in PAGES.items()})
     over = threading.Event()
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             page = self.path.removeprefix("/proxy/application_1_0001").partition("?")[0]
-            time.sleep(told.get("takes_s", 0))
-            if page.endswith(told.get("hangs", ())):
+            time.sleep(responses.get("takes_s", 0))
+            if page.endswith(responses.get("hangs", ())):
                 over.wait(30)
                 return
-            found = ANSWERS["backpressure"] if page.endswith("/backpressure") else told.get(page)
-            body = json.dumps(found or {"errors": [f"Not found: {page}"]}).encode()
+            result = ANSWERS["backpressure"] if page.endswith("/backpressure") else responses.get(page)
+            body = json.dumps(result or {"errors": [f"Not found: {page}"]}).encode()
             with suppress(OSError):
-                self.send_response(200 if found else 404)
+                self.send_response(200 if result else 404)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)
@@ -72,17 +72,17 @@ def served() -> Iterator[Pages]:
             pass
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        told["port"] = server.server_port
+        responses["port"] = server.server_port
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        yield told
+        yield responses
         over.set()
         server.shutdown()
 
 
 @pytest.fixture
 def pages() -> Iterator[Pages]:
-    with served() as told:
-        yield told
+    with served() as responses:
+        yield responses
 
 
 def deployment(folder: Path, role: str, port: int) -> Deployment:
@@ -99,11 +99,11 @@ def read(folder: Path, role: str, port: int, timeout_s: float = 10) -> FlinkStat
 
 def test_a_cluster_is_read_with_what_is_wrong_in_it(pages: Pages, tmp_path: Path) -> None:
     # Their heartbeats are of another moment than the jobs.
-    told = pages["/taskmanagers"]["taskmanagers"]
-    pages["/taskmanagers"] = {"taskmanagers": [{**one, "timeSinceLastHeartbeat": 0} for one in told]}
+    responses = pages["/taskmanagers"]["taskmanagers"]
+    pages["/taskmanagers"] = {"taskmanagers": [{**entry, "timeSinceLastHeartbeat": 0} for entry in responses]}
     state = read(tmp_path, "jobmanager", pages["port"])
-    found = {"FAILOVER": "critical", "JOB_RESTARTING": "critical", "CHECKPOINT_SLOW": "critical"}
-    assert wrong(state) == found
+    result = {"FAILOVER": "critical", "JOB_RESTARTING": "critical", "CHECKPOINT_SLOW": "critical"}
+    assert wrong(state) == result
     assert state.jobs
     assert state.jobs[0].pressure
     assert (state.jobs[0].pressure.percent, state.jobs[0].pressure.busiest) == (50.8, "tally -> Sink: Writer")
@@ -120,8 +120,8 @@ def test_a_jobmanager_that_hangs_is_down_in_time(tmp_path: Path) -> None:
 
 @pytest.fixture
 def standby() -> Iterator[Pages]:
-    with served() as told:
-        yield told
+    with served() as responses:
+        yield responses
 
 
 @pytest.fixture
@@ -229,9 +229,9 @@ def test_older_keys_of_the_configuration_are_known() -> None:
         "restart-strategy": "none",
         "heartbeat.interval": "5000",
     }
-    found = parse.setup([{"key": key, "value": value} for key, value in old.items()], {})
-    assert (found.ha, found.ha_place) == ("zookeeper", "zk1:2181,zk2:2181/apps/flink/prod")
-    assert (found.savepoint_dir, found.restarts, found.heartbeat_s) == ("hdfs:///sp", False, 5)
+    result = parse.setup([{"key": key, "value": value} for key, value in old.items()], {})
+    assert (result.ha, result.ha_place) == ("zookeeper", "zk1:2181,zk2:2181/apps/flink/prod")
+    assert (result.savepoint_dir, result.restarts, result.heartbeat_s) == ("hdfs:///sp", False, 5)
 
 
 def test_the_leader_address_is_found_in_its_znode() -> None:
@@ -241,18 +241,18 @@ def test_the_leader_address_is_found_in_its_znode() -> None:
 
 
 def test_taskmanagers_are_known_by_name_or_address() -> None:
-    told = [TaskManager(id=host, host=host) for host in ("Node1.example.com", "10.0.0.2", "10.9.9.9")]
-    found = with_instances(told, {"one": {"node1"}, "two": {"node2"}, "ten": {"10"}}, {"node2": {"10.0.0.2"}})
-    assert [one.instance for one in found] == ["one", "two", None]
+    responses = [TaskManager(id=host, host=host) for host in ("Node1.example.com", "10.0.0.2", "10.9.9.9")]
+    result = with_instances(responses, {"one": {"node1"}, "two": {"node2"}, "ten": {"10"}}, {"node2": {"10.0.0.2"}})
+    assert [entry.instance for entry in result] == ["one", "two", None]
 
 
 def test_a_crash_loop_is_explained_by_the_last_run() -> None:
     start = "03:47:{} INFO Starting StandaloneSessionClusterEntrypoint (Version: 2.3.0, Scala: 2.12)"
     thrown = "Caused by: java.lang.IllegalStateException: Application ID is missing in the recovered job result."
     lines = [line for second in (11, 22, 33) for line in (start.format(second), thrown)]
-    found = find_exit_cause(deduplicate(lines), LOG_RULES)
-    assert found is not None
-    assert found[0].id == "flink.job_result_without_application_id"
+    result = find_exit_cause(deduplicate(lines), LOG_RULES)
+    assert result is not None
+    assert result[0].id == "flink.job_result_without_application_id"
 
 
 def test_why_takes_a_cluster_that_is_called_like_its_component(tmp_path: Path) -> None:
@@ -267,4 +267,4 @@ def test_why_takes_a_cluster_that_is_called_like_its_component(tmp_path: Path) -
         )
     )
     done = bdops("why", "flink/flink", "-i", str(tmp_path / "inventory.yaml"), "-o", "json", home=tmp_path)
-    assert [one["code"] for one in done.json["data"]["why"]] == ["FLINK_JOBMANAGER"]
+    assert [entry["code"] for entry in done.json["data"]["why"]] == ["FLINK_JOBMANAGER"]

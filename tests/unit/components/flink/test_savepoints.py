@@ -74,9 +74,9 @@ STOPPED, USED = record("stop", final=True), record("stop", final=True, started_a
     ],
 )
 def test_the_newest_state_is_taken_or_none(records: list[SnapshotRecord], runs: list[Job], path: str | None) -> None:
-    found = newest_state(records, runs)
-    assert found is not None
-    assert found.path == path
+    result = newest_state(records, runs)
+    assert result is not None
+    assert result.path == path
 
 
 def test_a_stopped_job_reports_its_savepoint_when_the_request_is_forgotten() -> None:
@@ -96,10 +96,10 @@ def test_completed_is_not_success() -> None:
 def test_savepoints_that_a_job_needs_are_kept() -> None:
     old, new = record("old", 9), record("new")
     from_old = job(restored=Checkpoint(age_s=1, path="hdfs://ns1/sp/old/_metadata"))
-    assert [bool(why_needed(one, [old, new], [ORDERS])) for one in (old, new)] == [False, False]
-    assert [bool(why_needed(one, [old, new], [from_old])) for one in (old, new)] == [True, False]
-    assert [bool(why_needed(one, [old, new], [])) for one in (old, new)] == [False, True]
-    assert [bool(why_needed(one, [old, new], None)) for one in (old, new)] == [True, True]
+    assert [bool(why_needed(saved, [old, new], [ORDERS])) for saved in (old, new)] == [False, False]
+    assert [bool(why_needed(saved, [old, new], [from_old])) for saved in (old, new)] == [True, False]
+    assert [bool(why_needed(saved, [old, new], [])) for saved in (old, new)] == [False, True]
+    assert [bool(why_needed(saved, [old, new], None)) for saved in (old, new)] == [True, True]
     assert why_needed(record("old", started_as=ORDERS.id), [], [ORDERS])
 
 
@@ -166,37 +166,37 @@ def test_a_job_that_a_new_leader_has_recovered_has_worked() -> None:
 
 
 def test_a_job_that_is_ending_does_not_count_as_started() -> None:
-    no_vault: Any = None
+    no_repository: Any = None
     with pytest.raises(Refused, match="CANCELLING"):
-        plan_start(no_vault, cluster(job(state="CANCELLING")), ORDERS.name, StartOptions(), None, fresh=False)
+        plan_start(no_repository, cluster(job(state="CANCELLING")), ORDERS.name, StartOptions(), None, fresh=False)
 
 
 @pytest.mark.parametrize("drill_args", [None, ("--to", "orders")])
 def test_a_restore_test_needs_its_own_arguments(drill_args: tuple[str, ...] | None) -> None:
     declared = JobSettings(jar="orders.jar", args=("--to", "orders"), drill_args=drill_args)
-    vault: Any = SimpleNamespace(cluster=SimpleNamespace(settings=Settings(jobs={"orders": declared})))
+    repository: Any = SimpleNamespace(cluster=SimpleNamespace(settings=Settings(jobs={"orders": declared})))
     with pytest.raises(ConfigError, match="next to the real job"):
-        _launch(vault, HEALTHY, "orders", StartOptions(), drill=True)
+        _launch(repository, HEALTHY, "orders", StartOptions(), drill=True)
 
 
-ONE, OTHER = "a1" * 16, "b2" * 16
+FIRST, OTHER = "a1" * 16, "b2" * 16
 AT_ONCE = [
-    ended(id=ONE, age_s=900, in_state_s=60, completed=replace(KEPT, path="hdfs:///one")),
+    ended(id=FIRST, age_s=900, in_state_s=60, completed=replace(KEPT, path="hdfs:///one")),
     ended(id=OTHER, age_s=100, in_state_s=9, completed=replace(KEPT, path="hdfs:///other")),
 ]
-FORGOTTEN = [record("one", 2, job_id=ONE, beside=[OTHER]), record("other", 1, job_id=OTHER, final=True)]
+FORGOTTEN = [record("one", 2, job_id=FIRST, beside=[OTHER]), record("other", 1, job_id=OTHER, final=True)]
 
 
 def start_of(folder: Path, records: list[SnapshotRecord], runs: list[Job], source: str | None) -> Starting:
     with zipfile.ZipFile(folder / "orders.jar", "w") as jar:
         jar.writestr("a", "")
-    vault: Any = SimpleNamespace(
+    repository: Any = SimpleNamespace(
         cluster=SimpleNamespace(settings=Settings(jobs={"orders": JobSettings(jar=str(folder / "orders.jar"))})),
         files=SimpleNamespace(records=lambda: records),
         ended_runs=lambda name: runs,
         destination="/list",
     )
-    (target,) = plan_start(vault, cluster(jobs=tuple(runs)), "orders", StartOptions(), source, fresh=False)
+    (target,) = plan_start(repository, cluster(jobs=tuple(runs)), "orders", StartOptions(), source, fresh=False)
     return from_json(target.args, Starting)
 
 
@@ -206,10 +206,10 @@ def test_concurrent_runs_of_one_name_require_an_id(
 ) -> None:
     with pytest.raises(Refused, match="2 jobs") as refused:
         start_of(tmp_path, records, runs, None)
-    assert all(id in refused.value.message for id in (ONE, OTHER))
-    for source, name in ((ONE, "one"), (OTHER[:6], "other"), (f"{folder}/one", "one")):
-        found = start_of(tmp_path, records, runs, source)
-        assert (found.path, found.older) == (f"{folder}/{name}", None)
+    assert all(id in refused.value.message for id in (FIRST, OTHER))
+    for source, name in ((FIRST, "one"), (OTHER[:6], "other"), (f"{folder}/one", "one")):
+        result = start_of(tmp_path, records, runs, source)
+        assert (result.path, result.older) == (f"{folder}/{name}", None)
     assert start_of(tmp_path, records, runs, "hdfs:///elsewhere").older
 
 
@@ -225,7 +225,7 @@ def start_on_yarn(folder: Path, gone: list[str], source: str | None = None, **ch
     with zipfile.ZipFile(folder / "orders.jar", "w") as jar:
         jar.writestr("a", "")
     settings = Settings(jobs={"orders": JobSettings(jar=str(folder / "orders.jar"))}, applications="shop-*")
-    vault: Any = SimpleNamespace(
+    repository: Any = SimpleNamespace(
         cluster=SimpleNamespace(settings=settings, ended_since=lambda since: gone),
         files=SimpleNamespace(records=lambda: [STOPPED]),
         ended_runs=lambda name: [],
@@ -234,7 +234,7 @@ def start_on_yarn(folder: Path, gone: list[str], source: str | None = None, **ch
     yarn = ExpectedServer(name="prod/flink/rm1/resourcemanager", host="rm1", role="resourcemanager")
     session = JobManager(name="shop-session (application_1_0001)", setup=Setup())
     state = cluster(**{"expected": (yarn,), "jobmanagers": (session,), "jobs": (), **changes})
-    (target,) = plan_start(vault, state, "orders", StartOptions(), source, fresh=False)
+    (target,) = plan_start(repository, state, "orders", StartOptions(), source, fresh=False)
     return from_json(target.args, Starting)
 
 
@@ -253,7 +253,7 @@ def test_the_command_for_application_mode_makes_an_application_that_bdops_sees(t
 
 
 @pytest.mark.parametrize(
-    ("told", "over"),
+    ("overrides", "over"),
     [
         ({"maxParallelism": 128}, 1),
         ({"maxParallelism": 129}, 0),
@@ -262,8 +262,10 @@ def test_the_command_for_application_mode_makes_an_application_that_bdops_sees(t
         ({"maxParallelism": 1, "id": "b"}, 0),
     ],
 )
-def test_only_a_known_max_parallelism_of_the_same_task_counts(told: dict[str, object], over: int) -> None:
-    assert len(over_max_parallelism([{"id": "a", "parallelism": 129}], [{"id": "a", "name": "sum", **told}])) == over
+def test_only_a_known_max_parallelism_of_the_same_task_counts(overrides: dict[str, object], over: int) -> None:
+    assert (
+        len(over_max_parallelism([{"id": "a", "parallelism": 129}], [{"id": "a", "name": "sum", **overrides}])) == over
+    )
 
 
 @pytest.mark.parametrize(("state", "named"), [("FAILED", ["orders"]), ("FINISHED", []), ("CANCELED", [])])

@@ -24,12 +24,12 @@ OLD = Query(id="20260301_080000_00001_abcde", state="RUNNING", user="anna", grou
 def chain(state: TrinoState) -> list[str]:
     """From the one symptom to its last cause."""
     causes = CauseGraph(find_problems(results(state).values()), causation())
-    found = causes.explain(causes.symptoms())
+    result = causes.explain(causes.symptoms())
     codes = []
-    while found:
-        (one,) = found
-        codes.append(one.code.removeprefix("TRINO_"))
-        found = one.because
+    while result:
+        (explanation,) = result
+        codes.append(explanation.code.removeprefix("TRINO_"))
+        result = explanation.because
     return codes
 
 
@@ -47,8 +47,8 @@ def test_the_states_of_real_servers() -> None:
 
 @pytest.mark.parametrize("condition", ["down", "just killed", "silent", "just told", "unlisted"])
 def test_an_inactive_worker_is_reported_by_itself_or_by_the_coordinator(condition: str) -> None:
-    found = results(state_of(*NINE, condition))["WORKERS"]
-    assert [(f.object, f.severity.value) for f in found.objects] == [("node10", "warning")]
+    result = results(state_of(*NINE, condition))["WORKERS"]
+    assert [(f.object, f.severity.value) for f in result.objects] == [("node10", "warning")]
 
 
 def test_it_is_critical_below_four_fifths() -> None:
@@ -79,8 +79,8 @@ def test_workers_outside_of_the_inventory_are_counted_and_may_leave() -> None:
 
 
 def test_without_a_coordinator_the_workers_are_not_blamed() -> None:
-    found = wrong(state_of("active", "active", coordinator="down"))
-    assert {code for code, severity in found.items() if severity != "unknown"} == {"COORDINATOR"}
+    result = wrong(state_of("active", "active", coordinator="down"))
+    assert {code for code, severity in result.items() if severity != "unknown"} == {"COORDINATOR"}
     assert wrong(state_of("active", coordinator="firewalled"))["COORDINATOR"] == "unknown"
 
 
@@ -177,6 +177,6 @@ def test_why_goes_from_a_catalog_to_the_metastore_of_a_cluster_that_is_used(
     )
     (symptom,) = find_problems([results(state)["CATALOG"]])
     there = Problem("lake/hive", cause or "HIVE_METASTORE_DOWN", "sql1", Severity.CRITICAL, "it is wrong")
-    found = CauseGraph([symptom, there], causation(), {"prod": ("lake",)}).of(symptom)
-    assert [link.cause.code for link in found] == ([cause] if cause else [])
+    result = CauseGraph([symptom, there], causation(), {"prod": ("lake",)}).of(symptom)
+    assert [link.cause.code for link in result] == ([cause] if cause else [])
     assert CauseGraph([symptom, there], causation()).of(symptom) == ()

@@ -57,6 +57,6 @@ def test_a_probe_that_never_reached_the_catalog_does_not_blame_it(result: Result
 
 
 def test_the_start_of_a_drain_is_read_from_the_log() -> None:
-    told = "2026-12-26T04:20:00.000+0100\tINFO\thttp-worker-58\tio.trino.server.NodeStateManager\tShutdown requested"
+    line = "2026-12-26T04:20:00.000+0100\tINFO\thttp-worker-58\tio.trino.server.NodeStateManager\tShutdown requested"
     waits = "2026-12-26T03:21:00.000Z\tINFO\tshutdown-handler-0\tNodeStateManager\tWaiting for 1 active tasks to finish"
-    assert [parse.draining_s(log, NOW) for log in ([told, waits], [waits], ["nothing"])] == [120, 60, None]
+    assert [parse.draining_s(log, NOW) for log in ([line, waits], [waits], ["nothing"])] == [120, 60, None]

@@ -99,7 +99,7 @@ def test_a_kill_shows_the_owner_and_refuses_an_id_that_does_not_run() -> None:
 
 
 @pytest.mark.parametrize(
-    ("verb", "said", "starting", "again"),
+    ("verb", "reported", "starting", "again"),
     [
         ("stop", "ACTIVE", False, True),
         ("stop", "ACTIVE", True, False),
@@ -108,10 +108,10 @@ def test_a_kill_shows_the_owner_and_refuses_an_id_that_does_not_run() -> None:
     ],
 )
 def test_a_worker_that_takes_work_again_is_drained_again_before_its_stop(
-    verb: str, said: str, starting: bool, again: bool
+    verb: str, reported: str, starting: bool, again: bool
 ) -> None:
     info = json.dumps({"nodeVersion": {"version": "476"}, "starting": starting})
-    with servers.serving(servers.http({"info": info, "state": json.dumps(said)})) as port:
+    with servers.serving(servers.http({"info": info, "state": json.dumps(reported)})) as port:
         deployment = deployment_of("trino", {"port": port, "hosts": ["node1"]})
         name = deployment.instances[0].name
         step = Step(id="1", component="trino", name=name, instance=name, acts=(restart.DRAIN, verb))
