@@ -70,9 +70,9 @@ def shards(
     """
     from bdops.components.es.views import tables
 
-    show_report(
-        ctx, "es", selector, state, tables.SHARDS_FIELDS, tables.shards, unassigned=unassigned, index=index, node=node
-    )
+    session = get_session(ctx)
+    collected = session.state("es", selector, state, tables.SHARDS_FIELDS)
+    session.show(tables.shards(collected, unassigned=unassigned, index=index, node=node))
 
 
 @app.command(reads=True)

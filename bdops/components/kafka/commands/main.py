@@ -110,16 +110,9 @@ def partitions(
         "off_preferred": off_preferred,
         "reassigning": reassigning,
     }
-    show_report(
-        ctx,
-        "kafka",
-        selector,
-        state,
-        lists.PARTITION_FIELDS,
-        lists.partitions,
-        wanted=[name for name, on in filters.items() if on],
-        topic=topic,
-    )
+    session = get_session(ctx)
+    collected = session.state("kafka", selector, state, lists.PARTITION_FIELDS)
+    session.show(lists.partitions(collected, wanted=[name for name, on in filters.items() if on], topic=topic))
 
 
 @app.command(reads=True)
@@ -141,17 +134,9 @@ def groups(
     """
     from bdops.components.kafka.views import lists
 
-    show_report(
-        ctx,
-        "kafka",
-        selector,
-        state,
-        lists.GROUP_FIELDS,
-        lists.groups,
-        lagging=lagging,
-        group=group,
-        each_partition=each_partition,
-    )
+    session = get_session(ctx)
+    collected = session.state("kafka", selector, state, lists.GROUP_FIELDS)
+    session.show(lists.groups(collected, lagging=lagging, group=group, each_partition=each_partition))
 
 
 @app.command("log-dirs", reads=True)
