@@ -46,9 +46,9 @@ def _jar_directories(component: str, home: str | None) -> list[Path]:
     if home:
         root = Path(home).expanduser()
         hadoop = (root / "share" / "hadoop" / f for f in ("common", "common/lib", "hdfs", "hdfs/lib"))
-        if not (found := [f for f in (root / "libs", root / "lib", root, *hadoop) if any(f.glob("*.jar"))]):
+        if not (directories := [f for f in (root / "libs", root / "lib", root, *hadoop) if any(f.glob("*.jar"))]):
             raise ConfigError(f"there are no jars in {root}, its lib, its libs or its share/hadoop", hint=HOMES)
-        return found
+        return directories
     from bdops.lab.jars import cache_directory
     from bdops.lab.recipes import release
     from bdops.storage.directories import cache_dir

@@ -65,7 +65,7 @@ def doctor(
             session.say(f"{clusters[0]}/{name} was skipped. Use `bdops {quote(name)} doctor`")
         if fix and not session.dry_run and (stale.fixable or stale.idle or stale.foreign):
             stale = _fix(session, site, stale, accepted=bool(accept_risk))
-        pending = ExitCode.CHANGES_PENDING if stale.found else ExitCode.OK
+        pending = ExitCode.CHANGES_PENDING if stale.is_stale else ExitCode.OK
         session.exit_code = ExitCode.CONFIG if stale.unread else pending
 
 

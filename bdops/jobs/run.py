@@ -184,8 +184,8 @@ class Context:
     def accepts(self, rule: str) -> bool:
         return rule in self.run.plan.accepted
 
-    def previous_step(self, act: str) -> Step | None:
-        return self.run.begun_before.get(act)
+    def previous_step(self, action: str) -> Step | None:
+        return self.run.begun_before.get(action)
 
     def wait(self, seconds: float) -> None:
         self.run.control.wait(seconds)

@@ -65,7 +65,7 @@ class StaleState:
         return next((h for h in self.leases if h.left_s > 0), None)
 
     @property
-    def found(self) -> bool:
+    def is_stale(self) -> bool:
         """Whether anything was left behind. An expired lease is harmless and does not count."""
         return bool(self.stale_settings or self.directories or self.open_jobs or self.live_lease)
 

@@ -134,7 +134,7 @@ class ActionContext(Protocol):
         """The attempt number. Above 1, an earlier run may have done all or part of the action."""
         ...
 
-    def previous_step(self, act: str) -> Step | None:
+    def previous_step(self, action: str) -> Step | None:
         """Return the step in which an earlier run began this action. What it saved may be days old."""
         ...
 
@@ -245,7 +245,7 @@ class Driver(Protocol[S]):
         """Collect a fresh state with everything that the other methods need. Unreachable servers do not raise."""
         ...
 
-    def limit_reads(self, acts: Collection[str]) -> None:
+    def limit_reads(self, actions: Collection[str]) -> None:
         """Allow later reads to omit what a job with only these actions does not need.
 
         A saved plan is compared with a state of the same extent as the one that it was made from.
@@ -303,7 +303,7 @@ class Driver(Protocol[S]):
         """Describe what clients will notice, with numbers: elections, failovers, loss of redundancy."""
         ...
 
-    def verify_started(self, state: S, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: S, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         """Report whether the step's instance is healthy after its `restart` or `start`.
 
         The engine verifies separately that the process is new.
@@ -351,7 +351,7 @@ class Driver(Protocol[S]):
         """Return the active settings of the kinds that jobs override, regardless of who set them."""
         ...
 
-    def clear(self, leftover: StaleSetting) -> None:
+    def clear(self, setting: StaleSetting) -> None:
         """Reset a stale setting to its default. Raises BdopsError."""
         ...
 
@@ -379,7 +379,7 @@ class BaseDriver:
     way_back: Mapping[str, str] = MappingProxyType({})
     neighbours: Sequence[Deployment] = ()
 
-    def limit_reads(self, acts: Collection[str]) -> None:
+    def limit_reads(self, actions: Collection[str]) -> None:
         return None
 
     def focus(self, instances: Collection[str]) -> None:
@@ -438,8 +438,8 @@ class BaseDriver:
     def stale_settings(self, state: Any) -> tuple[StaleSetting, ...]:
         return ()
 
-    def clear(self, leftover: StaleSetting) -> None:
-        raise AssertionError(f"{self.component} has no stale settings, so it cannot clear {leftover.key}")
+    def clear(self, setting: StaleSetting) -> None:
+        raise AssertionError(f"{self.component} has no stale settings, so it cannot clear {setting.key}")
 
     def job_marker(self) -> JobMarker | None:
         return None
@@ -475,5 +475,5 @@ class StatelessDriver(BaseDriver):
     def down(self, state: EmptyState) -> Mapping[str, str]:
         return {}
 
-    def verify_started(self, state: EmptyState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: EmptyState, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         return DONE

@@ -31,9 +31,9 @@ def with_passwords(data: Any, key: str = "") -> Any:
     if isinstance(data, list):
         return [with_passwords(inner, key) for inner in data]
     if isinstance(data, dict):
-        found = {name: with_passwords(inner, name) for name, inner in data.items()}
+        masked = {name: with_passwords(inner, name) for name, inner in data.items()}
         is_flat = key in SETTINGS and all(isinstance(value, str) for value in data.values())
-        return found | ({"ldap.bind_password": f"{CANARY} {CANARY}", "store.url": URL} if is_flat else {})
+        return masked | ({"ldap.bind_password": f"{CANARY} {CANARY}", "store.url": URL} if is_flat else {})
     return f"{data} {URL}" if isinstance(data, str) and key in ERRORS else data
 
 

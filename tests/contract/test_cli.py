@@ -79,7 +79,7 @@ def test_an_inventory_without_components_is_unknown_and_suggests_adding_one(comm
     done = bdops(command, "-i", str(file), home=tmp_path)
     assert done.returncode == 3
     assert "OK" not in done.stdout
-    assert "there is nothing to check" in done.stderr
+    assert "no components to check" in done.stderr
     assert "components: {kafka:" in done.stderr
 
 
@@ -132,11 +132,11 @@ def test_every_command_has_help_with_an_example(name: str) -> None:
     app = load_app(name)
     command = typer.main.get_command(app)
     leaves = list(command.commands.items()) if hasattr(command, "commands") else [(name, command)]
-    for leaf, found in leaves:
-        if hasattr(found, "commands"):
+    for leaf, leaf_command in leaves:
+        if hasattr(leaf_command, "commands"):
             continue
-        assert found.help, f"{name} {leaf}"
-        assert "Example: bdops " in found.help, f"{name} {leaf} has no example"
+        assert leaf_command.help, f"{name} {leaf}"
+        assert "Example: bdops " in leaf_command.help, f"{name} {leaf} has no example"
 
 
 @pytest.mark.parametrize(
@@ -241,13 +241,17 @@ def test_a_log_from_elsewhere_may_have_any_bytes(tmp_path: Path) -> None:
     log.write_bytes("Größe\njava.net.BindException: Address already in use\n".encode("latin-1"))
     done = bdops("zk", "log", str(log), home=tmp_path)
     assert done.returncode == 0, done.stderr
-    assert "ports is taken" in done.stdout
+    assert "dataDir" in done.stdout
 
 
 @pytest.mark.parametrize("verb", ["diff", "apply"])
 def test_the_file_of_topics_may_come_after_f_as_with_kubectl(verb: str, tmp_path: Path) -> None:
     (tmp_path / "t.yaml").write_text("topics: {t: {partitions: 0}}")
     file = str(tmp_path / "t.yaml")
-    for words, code, said in ((("-f", file), 3, "t.yaml:1"), ((), 2, "one file"), ((file, "-f", file), 2, "one file")):
+    for words, code, expected in (
+        (("-f", file), 3, "t.yaml:1"),
+        ((), 2, "one file"),
+        ((file, "-f", file), 2, "one file"),
+    ):
         done = bdops("kafka", "topics", verb, *words, home=tmp_path)
-        assert (done.returncode, said in done.stderr) == (code, True), done.stderr
+        assert (done.returncode, expected in done.stderr) == (code, True), done.stderr

@@ -123,8 +123,8 @@ def test_the_scheduled_check_reports_a_problem_once(tmp_path: Path, inventory: s
     ("argv", "words"),
     [
         (("--every", "7m"), "an hour or a day"),
-        (("--at", "25:00"), "time of a day"),
-        (("--at", "03:00", "--every", "5m"), "exclude"),
+        (("--at", "25:00"), "time of day"),
+        (("--at", "03:00", "--every", "5m"), "cannot be combined"),
         (("--name", "My Check"), "block name"),
         (("--limit", "90d"), "--limit"),
         (("--", "chekc"), "Did you mean `bdops check`"),

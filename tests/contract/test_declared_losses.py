@@ -23,25 +23,25 @@ clusters:
 
 
 @pytest.fixture(params=[*SYSTEMS, "host", "playbook"])
-def actor(request, tmp_path):
+def driver(request, tmp_path):
     name = request.param
     if name == "playbook":
         return PlaybookDriver("prod", None)
     path = tmp_path / "inventory.yaml"
     path.write_text(f"{INVENTORY}      {'zk' if name == 'host' else name}: {{hosts: node1}}\n")
     (cluster,) = load_inventory(path, {name: settings(name) for name in COMPONENTS}).clusters
-    return component(name).actor(cluster if name == "host" else cluster.deployments[0], SshPool())
+    return component(name).driver(cluster if name == "host" else cluster.deployments[0], SshPool())
 
 
-def test_each_action_has_exactly_one_declaration(actor):
-    actions = actor.actions(Step(id="1", component=actor.component, name="x", acts=()))
-    effects = actor.effects()
+def test_each_action_has_exactly_one_declaration(driver):
+    actions = driver.actions(Step(id="1", component=driver.component, name="x", acts=()))
+    effects = driver.effects()
     assert actions
     assert effects.keys() - SERVICE_ACTIONS == actions.keys()
     for name, effect in effects.items():
         assert isinstance(effect, NoLoss | Destroys), name
 
 
-def test_no_driver_runs_an_undeclared_action(actor):
+def test_no_driver_runs_an_undeclared_action(driver):
     with pytest.raises(KeyError):
-        actor.act(Step(id="1", component=actor.component, name="x", acts=()), "undeclared")
+        driver.act(Step(id="1", component=driver.component, name="x", acts=()), "undeclared")

@@ -67,9 +67,9 @@ def written_codes() -> Iterator[tuple[str, str]]:
 def test_every_code_of_an_error_or_check_is_on_a_page() -> None:
     documented = set(re.findall(r"^\| ([A-Z][A-Z0-9_]+) \|", page("errors.md"), re.MULTILINE))
     documented |= set(re.findall(r"^### ([A-Z][A-Z0-9_]+)$", page("checks*.md"), re.MULTILINE))
-    found = dict(written_codes())
-    assert len(found) > 200
-    assert {code: file for code, file in found.items() if code not in documented} == {}
+    codes = dict(written_codes())
+    assert len(codes) > 200
+    assert {code: file for code, file in codes.items() if code not in documented} == {}
 
 
 def test_every_rule_of_a_gate_is_on_a_page() -> None:
@@ -96,9 +96,9 @@ def keys(kind: Any, seen: set[type]) -> Iterator[str]:
             continue
         seen.add(member)
         if issubclass(member, BaseModel):
-            for name, found in member.model_fields.items():
-                yield found.alias or name
-                yield from keys(found.annotation, seen)
+            for name, model_field in member.model_fields.items():
+                yield model_field.alias or name
+                yield from keys(model_field.annotation, seen)
         elif dataclasses.is_dataclass(member) and member is not documents.Amount:
             for name, hint in typing.get_type_hints(member).items():
                 if name in {f.name for f in dataclasses.fields(member)}:
@@ -122,8 +122,8 @@ def test_every_key_of_a_playbook_is_on_its_page_and_in_its_schema() -> None:
     assert [key for key in wanted if not re.search(rf"`{key}`|\| {key}\b|, {key} \||\b{key}:", text)] == []
     schema = playbook_schema(operations())
     for where, definition in {"": schema, **schema["$defs"]}.items():
-        for key, said in definition["properties"].items():
-            assert said.get("description"), f"{where}.{key}: what is it for?"
+        for key, schema_property in definition["properties"].items():
+            assert schema_property.get("description"), f"{where}.{key}: what is it for?"
 
 
 def test_every_operation_of_a_playbook_and_its_keys_are_on_its_page() -> None:

@@ -77,7 +77,7 @@ def test_every_exit_code_is_documented() -> None:
 
 def test_every_need_of_a_check_is_a_field_of_the_state() -> None:
     for name in (*COMPONENTS, "host"):
-        found = component(name)
-        fields = found.state.__dataclass_fields__  # type: ignore[attr-defined]
-        for check in found.checks:
+        system = component(name)
+        fields = system.state.__dataclass_fields__  # type: ignore[attr-defined]
+        for check in system.checks:
             assert set(check.needs) <= set(fields), check.code

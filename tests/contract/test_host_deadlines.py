@@ -18,8 +18,8 @@ from tests.support.sshd import running_sshd
 def mute(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
     """A host that accepts logins, and whose commands never finish."""
     never = "ForceCommand tail --pid=$PPID -f /dev/null"
-    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.91.1", eventually, never) as one:
-        yield one
+    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.91.1", eventually, never) as sshd:
+        yield sshd
 
 
 @pytest.mark.thorough  # the ten seconds are waited for

@@ -17,7 +17,7 @@ from bdops.core.timeouts import request_timeout, using_timeout
 from bdops.core.units import parse_duration
 from bdops.errors import ExitCode, Unreachable
 from tests.support.cli import bdops
-from tests.support.job_simulation import Seen, SimActor, World, carry_out, plan_of, simulated_services
+from tests.support.job_simulation import Seen, SimDriver, World, carry_out, plan_of, simulated_services
 from tests.support.servers import serving
 
 PORTS = {"es": ("port",), "zk": ("client_port", "admin_port")}
@@ -66,13 +66,13 @@ def test_a_long_timeout_extends_the_collection_and_each_request(
 
 def test_every_step_collects_with_the_timeout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     world = World(["sim/sim/a", "sim/sim/b", "sim/sim/c"])
-    plan, read, deadlines = plan_of(world), SimActor.read, set()
+    plan, read, deadlines = plan_of(world), SimDriver.read, set()
 
-    def recording(self: SimActor, *, timeout_s: float) -> Seen:
+    def recording(self: SimDriver, *, timeout_s: float) -> Seen:
         deadlines.add(timeout_s)
         return read(self, timeout_s=timeout_s)
 
-    monkeypatch.setattr(SimActor, "read", recording)
+    monkeypatch.setattr(SimDriver, "read", recording)
     with simulated_services(world), using_timeout(600):
         carry_out(world, plan, tmp_path / "journal")
     assert (deadlines, set(world.starts.values())) == ({600}, {1})

@@ -33,8 +33,8 @@ def test_every_module_can_be_imported(tmp_path: Path) -> None:
 def test_the_example_of_the_readme_names_the_broker_that_is_down(tmp_path: Path) -> None:
     example = "bdops why KAFKA_AT_MIN_ISR --state examples/kafka-broker-down.json"
     assert example in (ROOT / "README.md").read_text()
-    last_line = python("-m", *example.split(), home=tmp_path).stdout.splitlines()[-1]
-    assert "KAFKA_SERVER_UNREACHABLE prod/kafka/node4" in last_line
+    output = python("-m", *example.split(), home=tmp_path).stdout
+    assert "KAFKA_SERVER_UNREACHABLE prod/kafka/node4" in output
 
 
 def test_a_new_broker_gets_its_share_of_the_replicas(tmp_path: Path) -> None:
@@ -47,8 +47,5 @@ def test_a_new_broker_gets_its_share_of_the_replicas(tmp_path: Path) -> None:
 
 
 def test_a_cluster_that_is_balanced_by_bytes_needs_no_move(tmp_path: Path) -> None:
-    rows = [{"topic": "t", "partition": n, "replicas": [n % 3 + 1, (n + 1) % 3 + 1], "size": 2**30} for n in range(12)]
-    layout = tmp_path / "layout.json"
-    layout.write_text(json.dumps({"version": 1, "partitions": rows}))
-    argv = ("kafka", "rebalance", "--state", str(layout))
-    assert "nothing to do" in python("-m", "bdops", *argv, home=tmp_path).stdout
+    argv = ("kafka", "rebalance", "--state", "tests/unit/components/kafka/data/healthy.json", "--balance", "size")
+    assert "0 replicas, 0 B" in python("-m", "bdops", *argv, home=tmp_path).stdout

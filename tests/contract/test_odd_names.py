@@ -30,7 +30,7 @@ def test_no_suggested_command_runs_a_name_and_no_page_has_its_markup(name: str, 
     assert unsafe_commands(commands, tmp_path) == []
     assert commands or name not in ("kafka", "es", "yarn")
 
-    data, _ = max(checked, key=lambda found: sum(ODD_NAME in text for text in found[1]))
+    data, _ = max(checked, key=lambda pair: sum(ODD_NAME in text for text in pair[1]))
     (tmp_path / "state.json").write_text(json.dumps(data))
     for verb in ("check", "status"):
         page = tmp_path / f"{verb}.html"
@@ -40,9 +40,9 @@ def test_no_suggested_command_runs_a_name_and_no_page_has_its_markup(name: str, 
 
 @pytest.mark.parametrize("name", COMPONENTS)
 def test_redaction_changes_no_check_result(name: str) -> None:
-    found = [state for _, state in states(name, odd=False)]
-    assert found
-    for state in found:
+    sample_states = [state for _, state in states(name, odd=False)]
+    assert sample_states
+    for state in sample_states:
         results = results_of(name, state)
         assert redact_data(results) == results
         if (redacted := redact_data(state)) != state:

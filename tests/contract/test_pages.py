@@ -37,12 +37,12 @@ def words_of(page: Path) -> str:
     return " ".join(re.sub(r"<style>.*</style>|<[^>]*>", " ", page.read_text(), flags=re.DOTALL).split())
 
 
-def test_a_check_says_and_exits_the_same_with_a_page(tmp_path: Path) -> None:
+def test_a_page_changes_neither_the_output_nor_the_exit_code(tmp_path: Path) -> None:
     page = tmp_path / "check.html"
     without, written = (bdops("check", "--state", DOWN, *more, home=tmp_path) for more in ((), ("--html", str(page))))
     assert (written.returncode, written.stdout) == (2, without.stdout)
     assert "common cause: rack prod/rack:r2" in words_of(page)
-    assert "no run was recorded before this one" in words_of(page)
+    assert "No earlier run is recorded" in words_of(page)
 
 
 def test_an_error_takes_the_place_of_an_older_page(tmp_path: Path) -> None:
@@ -56,9 +56,7 @@ def test_an_error_takes_the_place_of_an_older_page(tmp_path: Path) -> None:
     ("argv", "words"),
     [(("--html", "/no/such/folder/x.html"), "cannot be written"), (("--plan-out", "x.json"), "Add --dry-run")],
 )
-def test_a_file_that_will_not_be_written_is_told_before_anything_is_done(
-    argv: tuple[str, ...], words: str, tmp_path: Path
-) -> None:
+def test_an_unwritable_file_is_reported_before_any_work(argv: tuple[str, ...], words: str, tmp_path: Path) -> None:
     done = bdops("zk", "restart", "--yes", *argv, home=tmp_path)
     assert (done.returncode, words in done.stderr) == (2, True), done.stderr
 
@@ -100,7 +98,7 @@ def test_a_plan_has_its_digest_and_a_job_its_proofs(pages: dict[str, Path]) -> N
     assert "1000 brokers, the largest first. Before: 160.0 GiB to 928.0 GiB" in words_of(pages["large-plan"])
     for text in (
         "1 of 4 steps done",
-        "gate said yes before restart",
+        "safety check passed before restart",
         "verified restart",
         "still in force",
         "not begun",
@@ -156,9 +154,9 @@ def browser() -> Iterator[Any]:
     if os.geteuid() == 0:
         options.add_argument("--no-sandbox")  # it does not start as root otherwise
     options.set_capability("goog:loggingPrefs", {"performance": "ALL", "browser": "ALL"})
-    with webdriver.Chrome(options, webdriver.ChromeService(driver)) as found:
-        found.get("about:blank")
-        yield found
+    with webdriver.Chrome(options, webdriver.ChromeService(driver)) as chrome:
+        chrome.get("about:blank")
+        yield chrome
 
 
 # Tens of thousands of elements are measured four times; the small pages have the same parts.
@@ -175,9 +173,9 @@ def test_a_page_fits_is_readable_and_asks_for_nothing(browser: Any, pages: dict[
             browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": features})
             if folder := os.environ.get("BDOPS_TEST_SCREENSHOTS"):
                 browser.save_screenshot(f"{folder}/{name}-{width}-{scheme}.png")
-            found = browser.execute_script(MEASURE)
-            assert found.pop("folded") < 15 * 900, "more than fifteen screens"
-            assert found == {"width": width, "wide": [], "faint": [], "dark": scheme == "dark"}
+            measured = browser.execute_script(MEASURE)
+            assert measured.pop("folded") < 15 * 900, "more than fifteen screens"
+            assert measured == {"width": width, "wide": [], "faint": [], "dark": scheme == "dark"}
     events = [json.loads(entry["message"])["message"] for entry in browser.get_log("performance")]
     asked = {e["params"]["request"]["url"] for e in events if e["method"] == "Network.requestWillBeSent"}
     assert asked == {pages[name].as_uri()}

@@ -106,7 +106,7 @@ def test_a_plan_and_the_files_for_kafkas_tool_are_written_and_explained(state: s
 
 
 @pytest.mark.parametrize(
-    ("argv", "code", "said"),
+    ("argv", "code", "expected"),
     [
         (("rebalance", "--balance", "weight"), 2, "count, bytes, leaders, bytes-in"),
         (("rebalance", "--tolerance", "leaders=5%"), 2, "'leaders' is not being balanced"),
@@ -126,11 +126,11 @@ def test_a_plan_and_the_files_for_kafkas_tool_are_written_and_explained(state: s
     ],
 )
 def test_an_impossible_plan_is_refused_with_a_reason(
-    argv: tuple[str, ...], code: int, said: str, state: str, tmp_path: Path
+    argv: tuple[str, ...], code: int, expected: str, state: str, tmp_path: Path
 ) -> None:
     done = bdops("kafka", *argv, "--state", state, home=tmp_path)
     assert done.returncode == code
-    assert said in done.stderr
+    assert expected in done.stderr
 
 
 def test_nothing_is_planned_below_the_imbalance_threshold(state: str, tmp_path: Path) -> None:

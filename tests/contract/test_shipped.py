@@ -37,9 +37,9 @@ def test_no_page_or_hint_installs_bdops_by_name() -> None:
     ids=["page", "page as hints name it", "check", "error", "example"],
 )
 def test_docs_prints_the_requested_page(topic: str, begins: str, lacks: str, tmp_path: Path) -> None:
-    said = bdops("docs", topic, home=tmp_path).stdout
-    assert said.startswith(begins)
-    assert lacks not in said
+    output = bdops("docs", topic, home=tmp_path).stdout
+    assert output.startswith(begins)
+    assert lacks not in output
 
 
 def test_docs_lists_its_pages_and_suggests_one_for_a_typo(tmp_path: Path) -> None:
@@ -50,8 +50,8 @@ def test_docs_lists_its_pages_and_suggests_one_for_a_typo(tmp_path: Path) -> Non
 
 
 def test_docs_prints_the_schema_of_a_state(tmp_path: Path) -> None:
-    said = bdops("docs", "state-doris.schema.json", home=tmp_path).stdout
-    assert said == (ROOT / "docs/state-doris.schema.json").read_text()
+    output = bdops("docs", "state-doris.schema.json", home=tmp_path).stdout
+    assert output == (ROOT / "docs/state-doris.schema.json").read_text()
 
 
 def test_the_index_names_every_page() -> None:

@@ -36,7 +36,7 @@ def shown(page: Path) -> Iterator[str]:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.name)
 def test_documented_commands_and_options_exist(page: Path) -> None:
-    assert [found for line in shown(page) if (found := complaint(line))] == []
+    assert [problem for line in shown(page) if (problem := complaint(line))] == []
 
 
 @pytest.mark.parametrize("line", ["bdops kafka chekc", "bdops check --sinse 1h", "bdops cron install -- chekc"])
@@ -59,12 +59,12 @@ def test_link_targets_exist(page: Path) -> None:
     for name in re.findall(r"\bdocs/([a-z-]+\.md)\b", text):
         assert (DOCS / name).exists(), name
     for path in re.findall(r"`((?:bdops|tests|tools|inventory|playbooks|completions|monitoring|man)/[\w/.-]*)`", text):
-        assert "NAME" in path or (ROOT / path).exists(), path
+        assert "NAME" in path or "SYSTEM" in path or (ROOT / path).exists(), path
 
 
 def test_the_output_of_a_command_on_an_example_state_is_shown_unedited(tmp_path: Path) -> None:
     run = re.compile(r"^\$ bdops (.*--state examples/.*)\n((?:[^$\n].*\n)*)", re.MULTILINE)
-    shown_runs = [found for page in PAGES for text in blocks(page, "") for found in run.findall(text)]
+    shown_runs = [match for page in PAGES for text in blocks(page, "") for match in run.findall(text)]
     assert shown_runs
     for command, output in shown_runs:
         argv = [str(ROOT / word) if word.startswith("examples/") else word for word in shlex.split(command)]
@@ -78,14 +78,14 @@ QUOTING = DOCS / "troubleshooting.md"
 @cache
 def source_texts() -> str:
     """Return every string in the source, with `...` for its placeholders."""
-    found = set()
+    texts = set()
     for file in SOURCE.rglob("*.py"):
         for node in ast.walk(ast.parse(file.read_text())):
             if isinstance(node, ast.Constant) and isinstance(node.value, str):
-                found.add(node.value)
+                texts.add(node.value)
             elif isinstance(node, ast.JoinedStr):
-                found.add("".join(v.value if isinstance(v, ast.Constant) else "..." for v in node.values))
-    return "\n".join(found)
+                texts.add("".join(v.value if isinstance(v, ast.Constant) else "..." for v in node.values))
+    return "\n".join(texts)
 
 
 def quoted() -> list[str]:

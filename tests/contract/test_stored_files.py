@@ -87,8 +87,8 @@ def test_a_state_of_a_lab_can_be_planned_for(stored: Path) -> None:
 
 @pytest.mark.parametrize(("commit", "cluster"), [("1085bcb7", "demo"), ("13fa7b03", "lab")])
 def test_an_inventory_opens(stored: Path, commit: str, cluster: str) -> None:
-    (found,) = inventory_of(stored / commit / "inventory.yaml").clusters
-    (kafka,) = (deployment for deployment in found.deployments if deployment.component == "kafka")
+    (loaded,) = inventory_of(stored / commit / "inventory.yaml").clusters
+    (kafka,) = (deployment for deployment in loaded.deployments if deployment.component == "kafka")
     assert (kafka.instances[1].name, kafka.instances[1].settings.port) == (f"{cluster}/kafka/node2", 9092)
 
 
@@ -104,7 +104,8 @@ def test_a_history_opens_and_keeps_its_results_when_a_run_is_added(stored: Path,
 
 def test_a_history_of_version_2_has_its_settings(stored: Path) -> None:
     seen = {
-        one.traits.owner: one.traits.values for one in History(stored / "13fa7b03/checks.sqlite3").seen("prod/kafka")
+        entry.traits.owner: entry.traits.values
+        for entry in History(stored / "13fa7b03/checks.sqlite3").seen("prod/kafka")
     }
     assert seen["topic orders"]["min.insync.replicas"] == "2"
 

@@ -47,9 +47,9 @@ def unquoted(source: str) -> Iterator[tuple[int, str]]:
     """Yield the line and the text of each command that has an unquoted value."""
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.JoinedStr):
-            for found in _COMMAND.findall(text_of(node)):
-                if VALUE in found:
-                    yield node.lineno, found.replace(VALUE, "{}")
+            for command in _COMMAND.findall(text_of(node)):
+                if VALUE in command:
+                    yield node.lineno, command.replace(VALUE, "{}")
 
 
 def findings(folder: Path) -> list[str]:

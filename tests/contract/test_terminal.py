@@ -120,7 +120,7 @@ def test_no_word_is_broken_or_lost_at_80_columns(name: str, tmp_path: Path) -> N
         piped = printed(argv, tmp_path, None)
         on_screen = "\n".join(screen(printed(argv, tmp_path, 80), 80)).lower()
         # A command that is longer than a line is not wrapped, so that it can be copied.
-        words = _WORD.findall(_COMMAND.sub(lambda found: " " if len(found[0]) > 70 else found[0], piped))
+        words = _WORD.findall(_COMMAND.sub(lambda match: " " if len(match[0]) > 70 else match[0], piped))
         # Titles are upper case, and those of empty columns are omitted.
         ids = {word.lower() for word in words if len(word) <= 70 and (not word.isupper() or _CODE.match(word))}
         assert not [word for word in ids - {"-"} if word not in on_screen], state.name
@@ -143,8 +143,8 @@ def test_a_waiting_command_shows_a_status_line_and_erases_it(tmp_path: Path) -> 
         child = pexpect.spawn(
             sys.executable, words, env=env, cwd=captures.ROOT, encoding="utf-8", timeout=60, use_poll=True
         )
-        said = child.read()
+        output = child.read()
         child.close()
-    assert 0 <= said.find("reading prod/zk ... ") < said.find("node1")
-    lines = screen(said.replace("\r\n", "\n"), 80)
+    assert 0 <= output.find("reading prod/zk ... ") < output.find("node1")
+    lines = screen(output.replace("\r\n", "\n"), 80)
     assert not [line for line in lines if " ... " in line]

@@ -178,7 +178,7 @@ def test_keys_that_arrive_together_apply_in_order(home: Path) -> None:
 def test_changes_lists_the_job_its_user_and_unavailable_sources(home: Path) -> None:
     done = bdops("changes", "--since", "1h", "-i", str(home / "inventory.yaml"), "--timeout", "2s", home=home)
     assert done.returncode == 0, done.stderr
-    for said in (
+    for expected in (
         "prod zk restart: began (by ops, job 20260301-zk-restart-abc)",
         "was killed after this",
         "prod/zk, prod/host: no run was recorded",
@@ -186,4 +186,4 @@ def test_changes_lists_the_job_its_user_and_unavailable_sources(home: Path) -> N
         "not all could be read now",
         "Jobs of other users or other machines are not here",
     ):
-        assert said in done.stdout
+        assert expected in done.stdout

@@ -94,8 +94,8 @@ def test_two_signals_exit_at_once_and_the_action_is_adopted(
     process = running(lab, home, eventually, "zk", "restart", "--yes")
     process.send_signal(number)
     eventually(lambda: process.poll() is None and job_control.signal_again(process, number), 10)
-    found, stderr = finished(process)
-    assert found == code, stderr
+    envelope, stderr = finished(process)
+    assert envelope == code, stderr
     assert "bdops jobs resume" in stderr
     resume(bdops, lab, before)
 
@@ -119,22 +119,22 @@ def test_a_second_operator_sees_who_holds_the_lease(lab: Lab, home: Path, bdops:
 def test_only_an_expired_lease_is_taken_over(lab: Lab) -> None:
     hosts = list({i.host.name: i.host for i in lab.deployment("zk").instances}.values())
     with SshPool(hosts) as pool:
-        mine, other = (Lease(pool, "faults", hosts, LeaseOwner(job=j, command="x", by="ops")) for j in ("one", "two"))
-        mine.take()
+        lease, other = (Lease(pool, "faults", hosts, LeaseOwner(job=j, command="x", by="ops")) for j in ("one", "two"))
+        lease.take()
         try:
             with pytest.raises(LeaseHeld, match="job one"):
                 other.take()
-            mine.check()
+            lease.check()
             for host in hosts:
                 # Simulate an owner that died a minute ago. The first line is the expiry by the host's clock.
                 file = Path(host.work_dir) / "faults.lease"
                 file.write_text("1\n" + file.read_text().split("\n", 1)[1])
             other.take()
-            mine._good_until = 0.0  # as after a stop of a minute
+            lease._good_until = 0.0  # as after a stop of a minute
             with pytest.raises(LeaseLost, match="job two"):
-                mine.check()
+                lease.check()
         finally:
-            mine.drop()
+            lease.drop()
             other.check()
             other.drop()
 

@@ -79,13 +79,13 @@ def test_the_nightly_playbook_creates_tests_and_prunes(lab: Lab, bdops: Bdops, p
     inventory = yaml.safe_load(lab.inventory.read_text())
     components = inventory["clusters"][lab.name]["components"]
     inventory["clusters"][lab.name]["components"] = {"zk": components["zk"]}
-    mine = tmp_path / "inventory.yaml"
-    mine.write_text(yaml.safe_dump(inventory))
+    inventory_file = tmp_path / "inventory.yaml"
+    inventory_file.write_text(yaml.safe_dump(inventory))
     argv = [
         "run",
         NIGHTLY,
         "-i",
-        str(mine),
+        str(inventory_file),
         "-e",
         f"zk_destination={tmp_path}/backups",
         "-e",
@@ -231,14 +231,14 @@ def test_a_declined_approval_can_be_given_on_resume(
     out = tmp_path / "out"
     late = APPROVE.replace("register: sure", "plan_late: it is asked within the job")
     file = written(tmp_path, late.format(count=3, step=note(out, "after")))
-    status, said = at_a_terminal(lab, home, [("Run this plan?", "y"), ("3 servers?", "n")], "run", file)
-    assert (status, words(out)) == (7, []), said
-    assert "not approved" in said
+    status, output = at_a_terminal(lab, home, [("Run this plan?", "y"), ("3 servers?", "n")], "run", file)
+    assert (status, words(out)) == (7, []), output
+    assert "not approved" in output
     unattended = bdops("jobs", "resume")
     assert (unattended.returncode, words(out)) == (7, []), unattended.stderr
     assert "--yes" in unattended.stderr
-    status, said = at_a_terminal(lab, home, [("3 servers?", "y")], "jobs", "resume")
-    assert (status, words(out)) == (0, ["after"]), said
+    status, output = at_a_terminal(lab, home, [("3 servers?", "y")], "jobs", "resume")
+    assert (status, words(out)) == (0, ["after"]), output
     assert [e["text"] for e in job_control.events_of(lab, "said") if "approved by" in e["text"]]
 
 
@@ -254,21 +254,21 @@ def at_a_terminal(lab: Lab, home: Path, answers: list[tuple[str, str]], *argv: s
         stderr=other,
     )
     os.close(other)
-    said, deadline = "", time.monotonic() + 120
+    output, deadline = "", time.monotonic() + 120
     os.set_blocking(main, False)
     try:
         while time.monotonic() < deadline:
             try:
-                said += os.read(main, 65536).decode(errors="replace")
+                output += os.read(main, 65536).decode(errors="replace")
             except BlockingIOError:
                 if process.poll() is not None:
                     break
                 time.sleep(0.05)
             except OSError:
                 break  # the other end is closed
-            if answers and answers[0][0] in said:
+            if answers and answers[0][0] in output:
                 os.write(main, f"{answers.pop(0)[1]}\n".encode())
-        return process.wait(timeout=60), said
+        return process.wait(timeout=60), output
     finally:
         process.kill()
         os.close(main)

@@ -84,10 +84,10 @@ class TestExec:
         assert "node3 (unreachable): connection refused" in done.stdout
         assert "node4 (unreachable): the host key is not known" in done.stdout
         assert "ssh-keyscan" in done.stdout
-        found = by_host(bdops("exec", "node[1-4]", "-i", crippled, "-o", "json", "--", "echo", "here"))
-        assert found["node3"]["error"]["code"] == "SSH_REFUSED"
-        assert found["node4"]["error"]["code"] == "HOST_KEY_UNKNOWN"
-        assert found["node1"]["outcome"] == "ok"
+        results = by_host(bdops("exec", "node[1-4]", "-i", crippled, "-o", "json", "--", "echo", "here"))
+        assert results["node3"]["error"]["code"] == "SSH_REFUSED"
+        assert results["node4"]["error"]["code"] == "HOST_KEY_UNKNOWN"
+        assert results["node1"]["outcome"] == "ok"
 
     def test_a_failure_takes_precedence_over_an_unreachable_host(self, bdops, crippled: str) -> None:
         done = bdops("exec", "node[1-3]", "-i", crippled, "-o", "json", "--", "false")
@@ -99,10 +99,10 @@ class TestExec:
         started = time.monotonic()
         done = bdops("exec", "node[1-2]", "--timeout", "3s", "-o", "json", "--", "sh", "-c", script)
         assert time.monotonic() - started < 30
-        found = by_host(done)
+        results = by_host(done)
         assert done.returncode == 1
-        assert found["node1"]["error"]["code"] == "SSH_COMMAND_TIMEOUT"
-        assert found["node2"]["stdout"] == "done\n"
+        assert results["node1"]["error"]["code"] == "SSH_COMMAND_TIMEOUT"
+        assert results["node2"]["stdout"] == "done\n"
 
     def test_serial_stops_at_the_first_failure(self, bdops, lab, tmp_path: Path) -> None:
         script = f"echo $SSH_CONNECTION >>{tmp_path}/ran; case $SSH_CONNECTION in *.2.1\\ *) exit 1;; esac"

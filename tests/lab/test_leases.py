@@ -89,12 +89,12 @@ def test_a_job_runs_without_ssh_but_not_beside_another(lab: Lab, bdops: Bdops, n
     here = {"BDOPS_INVENTORY": str(no_ssh)}
     kafka_client.create_topic(lab, "leased", [[1, 2], [2, 3]])
     change = ("kafka", "set-replication", "1", "--topic", "leased", "--yes")
-    mine = KafkaDriver(lab.deployment("kafka")).job_marker()
-    assert mine.post(ANN, must=True) is None
+    marker = KafkaDriver(lab.deployment("kafka")).job_marker()
+    assert marker.post(ANN, must=True) is None
     refused = bdops(*change, **here)
     assert refused.returncode == 75, refused.stderr
     assert "ann@laptop" in refused.stderr
-    mine.clear()
+    marker.clear()
     done = bdops(*change, **here)
     assert done.returncode == 0, done.stderr
     kafka_client.delete_topics(lab, ["leased"])
@@ -111,8 +111,8 @@ def test_a_broker_that_hangs_leaves_time_for_the_others(lab: Lab) -> None:
     brokers = [instance for instance in lab.deployment("kafka").instances if "broker" in instance.roles]
     with socket.create_server((brokers[0].host.address, 0)) as silent:
         hung = replace(brokers[0], settings=replace(brokers[0].settings, port=silent.getsockname()[1]))
-        mine = GroupJobMarker([replace(hung, host=replace(hung.host, name="hung")), *brokers])
+        marker = GroupJobMarker([replace(hung, host=replace(hung.host, name="hung")), *brokers])
         try:
-            assert mine.post(ANN, must=True) is None
+            assert marker.post(ANN, must=True) is None
         finally:
-            mine.clear()
+            marker.clear()

@@ -59,18 +59,18 @@ def test_each_system_keeps_the_lease_itself(name: str, inventory: Path) -> None:
     make = component(name).driver
     assert make is not None
     actors = [make(deployment, None) for _ in range(2)]  # type: ignore[arg-type]
-    one, other = (actor.job_marker() for actor in actors)
-    assert one is not None
+    first, other = (driver.job_marker() for driver in actors)
+    assert first is not None
     assert other is not None
     try:
-        assert one.post(ANN, must=True) is None
-        assert (other.post(BOB, must=True), other.holder(), one.post(ANN, must=True)) == (ANN, ANN, None)
-        one.clear()
+        assert first.post(ANN, must=True) is None
+        assert (other.post(BOB, must=True), other.holder(), first.post(ANN, must=True)) == (ANN, ANN, None)
+        first.clear()
         assert (other.holder(), other.post(BOB, must=True)) == (None, None)
     finally:
         other.clear()
-        for actor in actors:
-            actor.close()
+        for driver in actors:
+            driver.close()
 
 
 @pytest.mark.thorough

@@ -24,7 +24,7 @@ pytestmark = [pytest.mark.lab(*COMPONENTS), pytest.mark.timeout(900)]
 
 FOUR_COPIES = "hdfs_risk=HDFS_LEAVE_COPIES"
 """Some of the lab's files need a replica on each of its four DataNodes."""
-TOLD = {
+PARAMETERS = {
     "nightly": (),
     "patch-rack": ("hosts=rack:r2", "command=true"),
     "replace-dead-host": ("host=node4",),
@@ -36,8 +36,8 @@ TOLD = {
 SHIPPED = sorted(p.stem for p in (job_control.ROOT / "playbooks").glob("*.yaml"))
 
 
-def argv(name: str, *told: str) -> list[str]:
-    return ["run", str(job_control.ROOT / f"playbooks/{name}.yaml"), *(w for t in told for w in ("-e", t))]
+def argv(name: str, *parameters: str) -> list[str]:
+    return ["run", str(job_control.ROOT / f"playbooks/{name}.yaml"), *(w for t in parameters for w in ("-e", t))]
 
 
 def spawns(lab: Lab) -> dict[str, int]:
@@ -47,14 +47,14 @@ def spawns(lab: Lab) -> dict[str, int]:
 @pytest.mark.parametrize("name", SHIPPED)
 def test_it_is_planned_whole_and_nothing_is_done(name: str, lab: Lab, bdops: Bdops) -> None:
     before, known = spawns(lab), job_control.job_folders(lab)
-    shown = bdops(*argv(name, *TOLD[name]), "--dry-run", "-o", "json", timeout_s=300)
+    shown = bdops(*argv(name, *PARAMETERS[name]), "--dry-run", "-o", "json", timeout_s=300)
     assert shown.returncode == 0, shown.stderr
     data = shown.json["data"]
     plans = {p["name"]: p for p in data["plans"]}
     if name == "patch-rack":
         assert list(plans) == ["patch (node3)", "patch (node4)"]
-        acts = [row["acts"] for row in plans["patch (node4)"]["waves"]]
-        assert [a for a in acts if a in ("stop", "run", "start")][-1:] == ["start"] or "run" in acts
+        actions = [row["acts"] for row in plans["patch (node4)"]["waves"]]
+        assert [a for a in actions if a in ("stop", "run", "start")][-1:] == ["start"] or "run" in actions
     if name == "decommission-host":
         assert "drain and unregister the broker (node4)" in "".join(plans) or any("kafka" in p for p in plans)
     assert all(row["name"] for row in data["waves"])
@@ -94,18 +94,18 @@ def test_the_first_look_keeps_everything_in_one_archive(lab: Lab, bdops: Bdops, 
     assert done.returncode == 0, (done.stdout, done.stderr)
     (archive,) = tmp_path.glob("*.tar.gz")
     assert archive.stat().st_mode & 0o777 == 0o600
-    found: dict[str, bytes] = {}
+    files: dict[str, bytes] = {}
     with tarfile.open(archive) as tar:
         for member in tar.getmembers():
             file = tar.extractfile(member)
             assert file is not None
-            found[member.name.split("/", 1)[1]] = file.read()
+            files[member.name.split("/", 1)[1]] = file.read()
     for name in ("kafka-node1/log.txt", "es-node1/elasticsearch.yml", "hdfs-node1-namenode/stacks.txt"):
-        assert any(n.endswith(f"{lab.name}-{name}") and data for n, data in found.items()), (name, sorted(found))
-    assert any(b"QuorumPeer" in data for n, data in found.items() if n.endswith("zk-node1/stacks.txt"))
-    checks: dict[str, Any] = json.loads(found["0001-checks.json"])
+        assert any(n.endswith(f"{lab.name}-{name}") and data for n, data in files.items()), (name, sorted(files))
+    assert any(b"QuorumPeer" in data for n, data in files.items() if n.endswith("zk-node1/stacks.txt"))
+    checks: dict[str, Any] = json.loads(files["0001-checks.json"])
     assert checks["checked"] > 20
-    assert {"why", "notes", "summary"} <= json.loads(found["0002-why.json"]).keys()
+    assert {"why", "notes", "summary"} <= json.loads(files["0002-why.json"]).keys()
 
 
 @pytest.mark.thorough  # tests/unit/jobs has the ledger of steps
@@ -124,8 +124,8 @@ def test_a_child_jobs_override_is_reported_and_restored(lab: Lab, home: Path, bd
             time.sleep(0.02)
         process.kill()
         process.communicate()
-    found = bdops("doctor", "-o", "json").json["data"]["remains"]
-    assert [r["whose"] for r in found if r["kind"] == "setting"] == [borrowing.id]
+    stale = bdops("doctor", "-o", "json").json["data"]["remains"]
+    assert [r["whose"] for r in stale if r["kind"] == "setting"] == [borrowing.id]
     closed = bdops("jobs", "abort", timeout_s=200)
     assert closed.returncode == 0, closed.stderr
     assert not job_control.settings_left(bdops)

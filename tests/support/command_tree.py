@@ -27,7 +27,7 @@ def _walk(path: str, command: Any) -> Iterator[tuple[str, Any]]:
 _TREE = json.loads(TREE.read_text())
 
 
-PLACEHOLDERS = {"COMPONENT": "kafka", "COMMAND": "check"}
+PLACEHOLDERS = {"...": "kafka", "COMPONENT": "kafka", "COMMAND": "check"}
 
 
 def complaint(line: str) -> str | None:

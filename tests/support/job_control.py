@@ -184,27 +184,27 @@ def sshd_sessions_of(client: int) -> list[int]:
 
 def settings_left(bdops: Bdops) -> list[str]:
     """Return the settings that `bdops doctor` reports. A finished job must leave none."""
-    found = bdops("doctor", "-o", "json").json["data"]["remains"]
-    return [r["what"] for r in found if r["kind"] in ("setting", "act", "lease")]
+    stale = bdops("doctor", "-o", "json").json["data"]["remains"]
+    return [r["what"] for r in stale if r["kind"] in ("setting", "act", "lease")]
 
 
 def pids(lab: Lab, component: str) -> dict[str, int | None]:
     """The main process of every instance, as the lab's own supervisors have it."""
-    found = {}
+    by_server = {}
     for instance in lab.deployment(component).instances:
         program = instance.service.unit if instance.service else ""
         states = Supervisor(lab.host(instance.host.name)).states()
-        found[instance.name] = states[program or ""].pid
-    return found
+        by_server[instance.name] = states[program or ""].pid
+    return by_server
 
 
 def spawns(lab: Lab, component: str) -> dict[str, int]:
     """How often the host's own supervisord has started each instance so far, by its log."""
-    found = {}
+    by_server = {}
     for instance in lab.deployment(component).instances:
         log = (lab.host(instance.host.name).logs / "supervisord.log").read_text()
-        found[instance.name] = log.count(f"spawned: '{instance.service.unit if instance.service else ''}' with pid")
-    return found
+        by_server[instance.name] = log.count(f"spawned: '{instance.service.unit if instance.service else ''}' with pid")
+    return by_server
 
 
 def remains(lab: Lab) -> list[str]:
@@ -232,15 +232,15 @@ def steps_done(lab: Lab) -> list[str]:
 def drills(lab: Lab) -> list[str]:
     """Return the directories and processes that restore tests have left on this machine."""
     folder = lab.folder.parent.parent / "drills"
-    found = [str(p) for p in folder.iterdir()] if folder.is_dir() else []
+    paths = [str(p) for p in folder.iterdir()] if folder.is_dir() else []
     for entry in Path("/proc").iterdir():
         if entry.name.isdigit():
             try:
                 words = (entry / "cmdline").read_bytes().split(b"\0")
             except OSError:
                 continue
-            found += [entry.name for w in words if w.startswith(f"-Dbdops.drill={folder}/".encode())]
-    return found
+            paths += [entry.name for w in words if w.startswith(f"-Dbdops.drill={folder}/".encode())]
+    return paths
 
 
 @contextmanager

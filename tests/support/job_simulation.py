@@ -117,7 +117,7 @@ class Seen:
     unread: Mapping[str, str] = field(default_factory=dict)
 
 
-class SimActor(BaseDriver):
+class SimDriver(BaseDriver):
     component = "sim"
     rules = RestartRules(
         gate_timeout_s=2, interval_s=0.001, verify_timeout_s=2, act_timeout_s=5, stable_reads=2
@@ -161,7 +161,7 @@ class SimActor(BaseDriver):
     def consequences(self, state: Seen, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return ()
 
-    def verify_started(self, state: Seen, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: Seen, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         return DONE if step.instance in state.serving else pending("it serves")
 
     def actions(self, step: Step) -> ActionTable:
@@ -196,7 +196,7 @@ class SimActor(BaseDriver):
     def stale_settings(self, state: Seen) -> tuple[StaleSetting, ...]:
         return ()
 
-    def clear(self, leftover: StaleSetting) -> None:
+    def clear(self, setting: StaleSetting) -> None:
         return None
 
     def close(self) -> None:
@@ -238,7 +238,7 @@ class MortalJournal(Journal):
 def simulated_services(world: World) -> Iterator[None]:
     """Simulate the hosts, where a restart that has begun finishes even if bdops dies."""
 
-    def act(pool: Any, instance: Instance, name: str, action_id: str, **_: Any) -> None:
+    def action(pool: Any, instance: Instance, name: str, action_id: str, **_: Any) -> None:
         world.require_life()
         if name in ("stop", "restart"):
             world.stop(instance.name)
@@ -253,7 +253,7 @@ def simulated_services(world: World) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         # Only processes die here, not the machine, so fsync is unnecessary and slow.
         patch.setattr(os, "fsync", lambda file: None)
-        patch.setattr(steps.services, "run_service_action", act)
+        patch.setattr(steps.services, "run_service_action", action)
         patch.setattr(steps.services, "read_process", process)
         patch.setattr(steps.services, "still_runs", lambda pool, instance, p: world.processes[instance.name] == p.pid)
         patch.setattr(steps.services, "settle_service_action", lambda *a, **k: None)
@@ -266,14 +266,14 @@ def identity(number: int) -> ProcessIdentity:
 
 
 def plan_of(world: World, verb: str = "restart", **more: Any) -> Plan:
-    actor = SimActor(world)
-    state = actor.read(timeout_s=1)
-    targets = actor.targets(state, world.names, verb)
+    driver = SimDriver(world)
+    state = driver.read(timeout_s=1)
+    targets = driver.targets(state, world.names, verb)
     numbers = {n: world.processes[n] for n in world.names}
     return Plan(
         command=f"sim {verb}",
         cluster="sim",
-        waves=steps_in_waves("sim", targets, actor.gate(state, {}), **more),
+        waves=steps_in_waves("sim", targets, driver.gate(state, {}), **more),
         made_at="2026-12-01T00:00:00+00:00",
         by="test",
         processes={n: None if p is None else process_to_data(identity(p)) for n, p in numbers.items()},
@@ -315,7 +315,7 @@ def run_of(world: World, plan: Plan, journal: Journal, control: Control | None =
         state=replay(journal.events),
         lease=SimLease(),  # type: ignore[arg-type]
         pool=None,  # type: ignore[arg-type]
-        drivers={"sim": SimActor(world)},
+        drivers={"sim": SimDriver(world)},
         instances={name: instance_of(name) for name in world.names},
         control=control or Control(),
     )

@@ -39,9 +39,13 @@ def survey_of(hosts: int, words: str = "it does not answer") -> Survey:
     behind = tuple(Finding(f"orders-{n}", Severity.WARNING, "2 of 3 in sync", (names[1],)) for n in range(hosts * 5))
     results = [
         CheckResult(
-            code=code, severity=found[0].severity, subject="prod/kafka", summary=words, hint=words, objects=found
+            code=code, severity=findings[0].severity, subject="prod/kafka", summary=words, hint=words, objects=findings
         )
-        for code, found in (("KAFKA_BROKER_FENCED", (down,)), ("KAFKA_DISK", full), ("KAFKA_UNDER_REPLICATED", behind))
+        for code, findings in (
+            ("KAFKA_BROKER_FENCED", (down,)),
+            ("KAFKA_DISK", full),
+            ("KAFKA_UNDER_REPLICATED", behind),
+        )
     ]
     return Survey(tuple(results), NOW, where)
 

@@ -99,9 +99,9 @@ def test_files_are_left_to_the_shell(names: Names, line: str) -> None:
 
 
 def test_options_of_this_command_and_the_common_ones_and_no_others(names: Names) -> None:
-    found = offered(names, "check -")
-    assert {"--record", "--cluster", "-c", "--help"} <= set(found)
-    assert "--open" not in found
+    options = offered(names, "check -")
+    assert {"--record", "--cluster", "-c", "--help"} <= set(options)
+    assert "--open" not in options
 
 
 def test_each_inventory_has_its_own_cache(names: Names, tmp_path: Path) -> None:
@@ -142,8 +142,8 @@ LINE = ["kafka", "check", "-c", "prod", "--", "--state", "-", "--x=y", "topics",
 
 
 @given(words)
-def test_a_line_is_split_as_a_shell_does(found: list[str]) -> None:
-    assert split_line(f"{shlex.join(found)} ") == [*found, ""]
+def test_a_line_is_split_as_a_shell_does(arguments: list[str]) -> None:
+    assert split_line(f"{shlex.join(arguments)} ") == [*arguments, ""]
 
 
 @given(st.text(max_size=40))

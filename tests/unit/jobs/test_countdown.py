@@ -38,8 +38,8 @@ def test_the_estimate_never_grows_silently(seconds: list[int]) -> None:
         now += took
         assert 0 <= countdown.left_s() <= last
         last = countdown.left_s()
-        is_said = countdown.event({"event": "step_done", "step": f"s{n}", "seconds": took})
-        assert is_said or countdown.left_s() <= last
+        is_announced = countdown.event({"event": "step_done", "step": f"s{n}", "seconds": took})
+        assert is_announced or countdown.left_s() <= last
         last = countdown.left_s()
 
 

@@ -20,7 +20,7 @@ from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.journal import Journal
 from bdops.plugin.driver import Action, ActionContext, BaseDriver, StartupCheck
 from bdops.transport.services.stop_timeouts import StopTimeout
-from tests.support.job_simulation import SETTING, Killed, SimActor, World, plan_of, run_of, simulated_services
+from tests.support.job_simulation import SETTING, Killed, SimDriver, World, plan_of, run_of, simulated_services
 
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
 
@@ -51,8 +51,8 @@ class Job:
         run = run_of(self.world, replace(self.plan, accepted=accepted), journal, self.control)
         run.waiting = lambda step, what: self.waited.append(what)
         with simulated_services(self.world), pytest.MonkeyPatch.context() as patch:
-            patch.setattr(SimActor, "act", lambda *_: Action(drain, undone=lambda step: self.takes_work))
-            patch.setattr(SimActor, "effects", lambda _: {"drain": NoLoss("It only waits.")})
+            patch.setattr(SimDriver, "act", lambda *_: Action(drain, undone=lambda step: self.takes_work))
+            patch.setattr(SimDriver, "effects", lambda _: {"drain": NoLoss("It only waits.")})
             try:
                 return execute(run, Limits(), {})
             finally:

@@ -24,7 +24,7 @@ from bdops.jobs.run import Context
 from bdops.jobs.state import replay
 from bdops.plugin.driver import Ticket
 from bdops.render.jobs import JobProgress
-from tests.support.job_simulation import SimActor, SimLease, World, carry_out, plan_of, run_of, simulated_services
+from tests.support.job_simulation import SimDriver, SimLease, World, carry_out, plan_of, run_of, simulated_services
 
 # The threads of a killed process end silently.
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
@@ -104,8 +104,8 @@ def test_an_unknown_gate_refuses(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     plan = plan_of(world)
     silent = Obstacle(rule="SIM_SILENT", object="b", harm="no answer", verdict=Permission.UNKNOWN)
     facts = GateFacts(names=frozenset(THREE), obstacles=(silent,))
-    monkeypatch.setattr(SimActor, "gate", lambda self, state, baseline: facts)
-    monkeypatch.setattr(SimActor, "rules", replace(SimActor.rules, gate_timeout_s=0.01))
+    monkeypatch.setattr(SimDriver, "gate", lambda self, state, baseline: facts)
+    monkeypatch.setattr(SimDriver, "rules", replace(SimDriver.rules, gate_timeout_s=0.01))
     with simulated_services(world):
         outcome, _ = carry_out(world, plan, tmp_path / "j")
     assert outcome is not None
@@ -119,13 +119,13 @@ def test_one_failed_poll_does_not_end_a_wait(tmp_path: Path, monkeypatch: pytest
     verdicts = [Permission.UNKNOWN, *[Permission.WAIT] * 100, Permission.UNKNOWN]
 
     def answer_for(*_: object) -> GateResult:
-        said = [Reason(rule="SIM_SILENT", verdict=verdicts.pop(), objects=("b",), harm="silent")] if verdicts else []
-        return gate_result(THREE[:1], said, ())
+        reasons = [Reason(rule="SIM_SILENT", verdict=verdicts.pop(), objects=("b",), harm="silent")] if verdicts else []
+        return gate_result(THREE[:1], reasons, ())
 
     monkeypatch.setattr(steps, "evaluate_step", answer_for)
     monkeypatch.setattr(steps, "UNKNOWN_FOR_S", 0.05)
     with closing(Journal(tmp_path / "j")) as journal:
-        rules = replace(SimActor.rules, gate_timeout_s=60)
+        rules = replace(SimDriver.rules, gate_timeout_s=60)
         steps.pass_gate(run_of(world, plan, journal), plan.steps[0], "restart", rules)
     assert (verdicts, journal.events[-1]["event"]) == ([], "gate_passed")
 
@@ -255,7 +255,7 @@ def test_an_expired_ticket_is_reported_instead_of_an_outage(tmp_path: Path) -> N
 
 def test_a_state_read_with_an_expired_ticket_is_not_shared() -> None:
     since = time.monotonic()
-    feed = Feed(SimActor(World(FIVE, ticket=Ticket(what="the ticket of ann", left_s=0, remedy="kinit"))))
+    feed = Feed(SimDriver(World(FIVE, ticket=Ticket(what="the ticket of ann", left_s=0, remedy="kinit"))))
     for _ in range(2):
         with pytest.raises(NotAuthorised):
             feed.read(since)
@@ -333,7 +333,7 @@ def test_an_exit_between_ledger_entry_and_change_leaves_nothing_set(
 
 
 def test_an_override_of_a_deleted_object_is_closed_with_a_note(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(SimActor, "restore", lambda self, override: "it was deleted")
+    monkeypatch.setattr(SimDriver, "restore", lambda self, override: "it was deleted")
     world = World(THREE, setting="all")
     with simulated_services(world):
         outcome, journal = carry_out(world, plan_of(world), tmp_path / "j")

@@ -33,28 +33,40 @@ def state(*done: tuple[str, float], current: str | None = None) -> JobState:
 
 
 def test_there_is_no_estimate_before_the_first_measurement() -> None:
-    found = estimate_job("j", PLAN, state(), "running")
-    assert (found.wave, found.waves, found.done, found.steps, found.left_s) == (1, 3, 0, 5, None)
+    job_estimate = estimate_job("j", PLAN, state(), "running")
+    assert (job_estimate.wave, job_estimate.waves, job_estimate.done, job_estimate.steps, job_estimate.left_s) == (
+        1,
+        3,
+        0,
+        5,
+        None,
+    )
 
 
 def test_the_estimate_is_one_step_duration_per_remaining_wave() -> None:
-    found = estimate_job("j", PLAN, state(("s1", 60), ("s2", 100), current="s3"), "running")
-    assert (found.wave, found.done, found.current) == (2, 2, ("node3: restart",))
-    assert found.left_s == 2 * 80
+    job_estimate = estimate_job("j", PLAN, state(("s1", 60), ("s2", 100), current="s3"), "running")
+    assert (job_estimate.wave, job_estimate.done, job_estimate.current) == (2, 2, ("node3: restart",))
+    assert job_estimate.left_s == 2 * 80
 
 
 def test_at_the_end_nothing_is_left() -> None:
-    found = estimate_job("j", PLAN, state(*((s.id, 10.0) for s in STEPS)), "done")
-    assert (found.wave, found.done, found.left_s, found.current) == (3, 5, 0, ())
+    job_estimate = estimate_job("j", PLAN, state(*((s.id, 10.0) for s in STEPS)), "done")
+    assert (job_estimate.wave, job_estimate.done, job_estimate.left_s, job_estimate.current) == (3, 5, 0, ())
 
 
 def test_a_failure_handler_counts_only_once_started() -> None:
     mail = Step(id="s9", component="zk", name="mail", acts=("run",), role="on failure", phase="failure")
     plan = replace(PLAN, waves=(*PLAN.waves, (mail,)))
-    found = estimate_job("j", plan, state(*((s.id, 10.0) for s in STEPS)), "running")
-    assert (found.wave, found.waves, found.done, found.steps, found.left_s) == (3, 3, 5, 5, 0)
-    found = estimate_job("j", plan, state(("s1", 60), current="s9"), "running")
-    assert (found.waves, found.steps) == (4, 6)
+    job_estimate = estimate_job("j", plan, state(*((s.id, 10.0) for s in STEPS)), "running")
+    assert (job_estimate.wave, job_estimate.waves, job_estimate.done, job_estimate.steps, job_estimate.left_s) == (
+        3,
+        3,
+        5,
+        5,
+        0,
+    )
+    job_estimate = estimate_job("j", plan, state(("s1", 60), current="s9"), "running")
+    assert (job_estimate.waves, job_estimate.steps) == (4, 6)
 
 
 def a_job(store: JobStore, *events: str) -> Job:
@@ -72,9 +84,9 @@ def note(job: Job, *events: str) -> None:
 
 def spoil(job: Job) -> None:
     """Corrupt a journal without changing its size or mtime, so that rereading it would fail."""
-    found = job.journal_path.stat()
-    job.journal_path.write_bytes(b"x" * found.st_size)
-    os.utime(job.journal_path, ns=(found.st_atime_ns, found.st_mtime_ns))
+    file_stat = job.journal_path.stat()
+    job.journal_path.write_bytes(b"x" * file_stat.st_size)
+    os.utime(job.journal_path, ns=(file_stat.st_atime_ns, file_stat.st_mtime_ns))
 
 
 def test_a_journal_that_has_not_changed_is_not_read_again(tmp_path: Path) -> None:
@@ -103,5 +115,5 @@ def test_an_unreadable_journal_is_reported_every_time(tmp_path: Path) -> None:
     job = a_job(JobStore(tmp_path), "started", "paused")
     job.journal_path.write_bytes(b"x\n" + job.journal_path.read_bytes())
     for _ in range(2):
-        ((found, error),) = (o for o in jobs.newest() if isinstance(o, tuple))
-        assert (found, error.code) == (job, "JOURNAL_DAMAGED")
+        ((unreadable, error),) = (o for o in jobs.newest() if isinstance(o, tuple))
+        assert (unreadable, error.code) == (job, "JOURNAL_DAMAGED")

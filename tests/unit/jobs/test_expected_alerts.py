@@ -32,33 +32,33 @@ def under_replicated(*blames: tuple[str, ...]) -> CheckResult:
 
 
 def test_the_broker_that_is_being_restarted_is_no_alarm_and_another_one_is() -> None:
-    found = expected_alerts("job1", PLAN, replay(BEGUN))
-    assert found is not None
-    (planned,) = mute_planned_work([under_replicated((NODE3,))], [found], NOW)
+    alerts = expected_alerts("job1", PLAN, replay(BEGUN))
+    assert alerts is not None
+    (planned,) = mute_planned_work([under_replicated((NODE3,))], [alerts], NOW)
     assert planned.severity is Severity.OK
     assert [m.reason for m in planned.muted] == ["planned: job job1 by ann@ops"]
-    (both,) = mute_planned_work([under_replicated((NODE3,), (NODE4,), (NODE3, NODE4))], [found], NOW)
+    (both,) = mute_planned_work([under_replicated((NODE3,), (NODE4,), (NODE3, NODE4))], [alerts], NOW)
     assert (both.severity, [f.object for f in both.objects]) == (Severity.CRITICAL, ["orders-1", "orders-2"])
 
 
 def test_a_broker_that_does_not_come_back_in_time_is_an_alarm_again() -> None:
-    found = expected_alerts("job1", PLAN, replay(BEGUN))
-    assert found is not None
+    alerts = expected_alerts("job1", PLAN, replay(BEGUN))
+    assert alerts is not None
     late = NOW + ACTION_GRACE + timedelta(seconds=1)
-    assert mute_planned_work([under_replicated((NODE3,))], [found], late)[0].severity is Severity.CRITICAL
+    assert mute_planned_work([under_replicated((NODE3,))], [alerts], late)[0].severity is Severity.CRITICAL
 
 
 def test_a_jobs_throttle_is_expected_until_it_is_restored() -> None:
     key = "leader.replication.throttled.rate"
-    loan = {"component": "kafka", "object": NODE3, "key": key, "previous": None, "value": "1000"}
+    override = {"component": "kafka", "object": NODE3, "key": key, "previous": None, "value": "1000"}
     events = [
         BEGUN[0],
         BEGUN[1],
         {"event": "act_announced", "at": NOW.isoformat(), "step": "node3", "act": "move", "attempt": 1},
-        {"event": "borrowed", "at": NOW.isoformat(), "step": "node3", **loan},
+        {"event": "borrowed", "at": NOW.isoformat(), "step": "node3", **override},
     ]
-    found = expected_alerts("job1", PLAN, replay(events))
-    assert found is not None
+    alerts = expected_alerts("job1", PLAN, replay(events))
+    assert alerts is not None
     throttle = CheckResult(
         code="KAFKA_THROTTLE",
         severity=Severity.WARNING,
@@ -66,8 +66,8 @@ def test_a_jobs_throttle_is_expected_until_it_is_restored() -> None:
         summary="",
         objects=(Finding(f"broker node3 {key}", Severity.WARNING, "is 1000 B/s"),),
     )
-    assert mute_planned_work([throttle], [found], NOW)[0].severity is Severity.OK
-    given_back = {"event": "restored", "at": NOW.isoformat(), "step": "node3", **loan}
+    assert mute_planned_work([throttle], [alerts], NOW)[0].severity is Severity.OK
+    given_back = {"event": "restored", "at": NOW.isoformat(), "step": "node3", **override}
     assert expected_alerts("job1", PLAN, replay([*events, given_back])) is None
 
 

@@ -11,7 +11,7 @@ from bdops.jobs.launch import Site, expiring_tickets
 from bdops.jobs.state import JobState
 from bdops.jobs.store import JobStore
 from bdops.plugin.driver import Ticket
-from tests.support.job_simulation import SimActor, World
+from tests.support.job_simulation import SimDriver, World
 
 
 def plan(waves: int) -> Plan:
@@ -38,20 +38,21 @@ def test_a_step_that_can_pause_at_any_moment_fits_into_any_window() -> None:
 
 def test_a_snapshots_duration_does_not_predict_a_restore() -> None:
     made, restored = (
-        Step(id="1", component="hdfs", name="s1", acts=(act,), role="backup") for act in ("snapshot-create", "restore")
+        Step(id="1", component="hdfs", name="s1", acts=(action,), role="backup")
+        for action in ("snapshot-create", "restore")
     )
     assert kind(made) != kind(restored)
 
 
 def test_a_ticket_that_expires_before_the_job_ends_is_reported(tmp_path: Path) -> None:
     world, no_hosts = World(["a"]), Any
-    site = Site(cluster=Cluster(name="p", hosts=(), deployments=()), drivers={"sim": SimActor(world)}, pool=no_hosts)
+    site = Site(cluster=Cluster(name="p", hosts=(), deployments=()), drivers={"sim": SimDriver(world)}, pool=no_hosts)
 
-    def told(left_s: float) -> list[str]:
+    def ticket_notes(left_s: float) -> list[str]:
         world.ticket = Ticket(what="the ticket of ann", left_s=left_s, remedy="kinit")
         return expiring_tickets(site, plan(2), JobState(), JobStore(tmp_path))
 
-    assert told(300) == []
-    (text,) = told(100)
+    assert ticket_notes(300) == []
+    (text,) = ticket_notes(100)
     assert text.startswith("the ticket of ann expires in 1 m 40 s, and this may take 4 m")
     assert "kinit" in text

@@ -19,13 +19,13 @@ from bdops.jobs.control import Paused
 from bdops.jobs.executor import Limits
 from bdops.jobs.planning import Options, Part, make_plan
 from bdops.plugin.driver import Action, ActionContext
-from tests.support.job_simulation import SimActor, World
+from tests.support.job_simulation import SimDriver, World
 from tests.unit.jobs.test_windows import Taken, world
 
 __all__ = ["world"]
 
 
-class Tables(SimActor):
+class Tables(SimDriver):
     """A driver whose step names are their group, with an optional number."""
 
     def __init__(self, world: World, broken: str = "", refused: str = "") -> None:
@@ -39,24 +39,24 @@ class Tables(SimActor):
         return (reason,) if step.name in self.refused else ()
 
     def effects(self):
-        return {"mend": NoLoss("It changes only the simulation.")}
+        return {"repair": NoLoss("It changes only the simulation.")}
 
     def act(self, step: Step, name: str) -> Action:
-        return Action(self._mend)
+        return Action(self._repair)
 
-    def _mend(self, step: Step, context: ActionContext) -> None:
+    def _repair(self, step: Step, context: ActionContext) -> None:
         self.tried.append(step.name)
         if error := self.errors.get(step.name):
             raise error
 
 
-def mend(
+def repair(
     driver: Tables, names: str, *, independent: bool = True, dry_run: bool = False, most: int | None = None, **args: Any
 ) -> None:
     """Without names, the open job is resumed."""
     session = Session(yes=True, alone=True, dry_run=dry_run)
     targets = [
-        Target(name=name, acts=(GATE, "mend"), rank=rank, args={INDEPENDENT: name[0], **args} if independent else {})
+        Target(name=name, acts=(GATE, "repair"), rank=rank, args={INDEPENDENT: name[0], **args} if independent else {})
         for rank, name in enumerate(names.split())
     ]
     with open_site(session, "sim", ["zk"], {"zk": lambda *_: driver}) as opened:
@@ -64,7 +64,7 @@ def mend(
         part = Part(component="zk", driver=driver, instances=instances, names=(), targets=lambda *_: targets)
         if names:
             run_planned(
-                session, make_plan("sim mend", "sim", [part], site.pool, Options()), site, Limits(stop_after=most)
+                session, make_plan("sim repair", "sim", [part], site.pool, Options()), site, Limits(stop_after=most)
             )
         else:
             run_and_report(session, store().find(None, "resume"), site, Limits())
@@ -72,7 +72,7 @@ def mend(
 
 def failure(driver: Tables, names: str, **how: Any) -> BdopsError:
     with pytest.raises(BdopsError) as raised:
-        mend(driver, names, **how)
+        repair(driver, names, **how)
     return raised.value
 
 
@@ -81,29 +81,29 @@ def statuses() -> list[str]:
 
 
 def test_the_others_are_done_and_a_resume_takes_the_rest(world: World) -> None:
-    error = failure(actor := Tables(world, broken="c", refused="a"), "a b c d")
-    assert (actor.tried, error.exit_code) == (["b", "c", "d"], ExitCode.PAUSED)
+    error = failure(driver := Tables(world, broken="c", refused="a"), "a b c d")
+    assert (driver.tried, error.exit_code) == (["b", "c", "d"], ExitCode.PAUSED)
     assert error.message.endswith("(4 steps: 2 done, 2 failed)")
-    assert [one["name"] for one in error.data["failed"]] == ["a", "c"]
-    mend(actor := Tables(world), "")
-    assert (actor.tried, statuses()) == (["a", "c"], ["done"])
+    assert [failed_step["name"] for failed_step in error.data["failed"]] == ["a", "c"]
+    repair(driver := Tables(world), "")
+    assert (driver.tried, statuses()) == (["a", "c"], ["done"])
 
 
 def test_other_steps_stop_at_the_first_failure_and_their_job_stays(world: World) -> None:
     assert failure(Tables(world, refused="a"), "a b", independent=False, dry_run=True).exit_code is ExitCode.REFUSED
-    failure(actor := Tables(world, broken="a"), "a b", independent=False)
-    mend(Tables(world), "a b", independent=False)
-    assert (actor.tried, statuses()) == (["a"], ["done", "paused"])
+    failure(driver := Tables(world, broken="a"), "a b", independent=False)
+    repair(Tables(world), "a b", independent=False)
+    assert (driver.tried, statuses()) == (["a"], ["done", "paused"])
 
 
 @pytest.mark.parametrize(
     "error", [Unreachable("gone"), StillRunning("late"), OperationFailed("lost", code="LEASE_LOST")]
 )
 def test_an_error_beyond_one_step_stops_the_job(world: World, error: BdopsError) -> None:
-    actor = Tables(world)
-    actor.errors = {"a": error}
-    failure(actor, "a b")
-    assert actor.tried == ["a"]
+    driver = Tables(world)
+    driver.errors = {"a": error}
+    failure(driver, "a b")
+    assert driver.tried == ["a"]
 
 
 @pytest.mark.parametrize(
@@ -115,22 +115,22 @@ def test_an_error_beyond_one_step_stops_the_job(world: World, error: BdopsError)
     ],
 )
 def test_consecutive_failures_end_the_attempts(world: World, names: str, broken: str, untried: set[str]) -> None:
-    error = failure(actor := Tables(world, broken), names)
-    assert set(names.split()) - set(actor.tried) == untried
+    error = failure(driver := Tables(world, broken), names)
+    assert set(names.split()) - set(driver.tried) == untried
     assert ("1 not tried" in error.message) == bool(untried)
 
 
 def test_a_plan_is_refused_only_if_nothing_may_begin(world: World, capsys: pytest.CaptureFixture[str]) -> None:
     assert failure(Tables(world, refused="a b"), "a b", dry_run=True).exit_code is ExitCode.REFUSED
-    mend(Tables(world, refused="a"), "a b", dry_run=True)
+    repair(Tables(world, refused="a"), "a b", dry_run=True)
     assert "will be refused: STRAYS" in capsys.readouterr().out
 
 
 def test_a_new_job_aborts_the_one_that_it_replaces(world: World) -> None:
     failure(Tables(world, broken="a"), "a b")
-    mend(Tables(world), "a", dry_run=True)
-    mend(Tables(world), "b")
-    mend(Tables(world), "a", minor=True)
+    repair(Tables(world), "a", dry_run=True)
+    repair(Tables(world), "b")
+    repair(Tables(world), "a", minor=True)
     assert statuses() == ["done", "done", "paused"]
     failure(Tables(world, broken="a"), "a c")
     assert statuses() == ["aborted", "done", "done", "paused"]
@@ -147,11 +147,11 @@ def test_a_job_that_gets_no_lease_closes_none(world: World) -> None:
 
 def test_a_resume_gets_past_old_failures(world: World) -> None:
     assert failure(Tables(world, broken="a1 a3 a5"), "a1 a2 a3 a4 a5 a6", most=5).code == "FAILED"
-    failure(actor := Tables(world, broken="a1 a3 a5"), "")
-    assert actor.tried == ["a6", "a1", "a3", "a5"]
+    failure(driver := Tables(world, broken="a1 a3 a5"), "")
+    assert driver.tried == ["a6", "a1", "a3", "a5"]
 
 
 def test_the_end_of_the_window_hides_no_failure(world: World) -> None:
-    actor = Tables(world)
-    actor.errors = {"a": OperationFailed("a bad file"), "b": Paused("the window ends", code="WINDOW_ENDS")}
-    assert failure(actor, "a b c").message == "a: a bad file (3 steps: 0 done, 1 failed, 2 left; the window ends)"
+    driver = Tables(world)
+    driver.errors = {"a": OperationFailed("a bad file"), "b": Paused("the window ends", code="WINDOW_ENDS")}
+    assert failure(driver, "a b c").message == "a: a bad file (3 steps: 0 done, 1 failed, 2 left; the window ends)"

@@ -95,22 +95,22 @@ def event(kind: str, **fields: object) -> dict[str, object]:
     return {"n": 0, "at": "2026-12-01T18:00:00.000+00:00", "event": kind, **fields}
 
 
-LOAN = {"component": "es", "object": "cluster", "key": "persistent/x", "previous": None, "value": "primaries"}
+OVERRIDE = {"component": "es", "object": "cluster", "key": "persistent/x", "previous": None, "value": "primaries"}
 
 
 def test_an_override_is_active_until_restored_and_keeps_the_first_previous_value() -> None:
     events = [
-        event("borrowed", step="0001", **LOAN),
-        event("borrowed", step="0002", **{**LOAN, "previous": "primaries"}),
-        event("given_back", step="0001", **LOAN),
+        event("borrowed", step="0001", **OVERRIDE),
+        event("borrowed", step="0002", **{**OVERRIDE, "previous": "primaries"}),
+        event("given_back", step="0001", **OVERRIDE),
     ]
     state = replay(events)
-    (loan,) = state.active_overrides
-    assert loan.holders == {"0002"}
-    assert loan.override.previous is None
-    state.apply(event("restored", **LOAN))
+    (override,) = state.active_overrides
+    assert override.holders == {"0002"}
+    assert override.override.previous is None
+    state.apply(event("restored", **OVERRIDE))
     assert not state.active_overrides
-    state.apply(event("borrowed", step="0003", **{**LOAN, "previous": "all"}))
+    state.apply(event("borrowed", step="0003", **{**OVERRIDE, "previous": "all"}))
     assert state.active_overrides[0].override.previous == "all"
 
 

@@ -12,7 +12,7 @@ from bdops.jobs.executor import Limits
 from bdops.jobs.journal import Journal, read_journal
 from bdops.jobs.run import Run
 from bdops.plugin.driver import Override
-from tests.support.job_simulation import SETTING, SimActor, World, carry_out, plan_of, run_of, simulated_services
+from tests.support.job_simulation import SETTING, SimDriver, World, carry_out, plan_of, run_of, simulated_services
 
 NAMES = [f"sim/sim/{letter}" for letter in "abcde"]
 
@@ -31,9 +31,9 @@ def run(tmp_path: Path) -> Iterator[Run]:
 
 
 def setting(run: Run) -> str | None:
-    actor = run.drivers["sim"]
-    assert isinstance(actor, SimActor)
-    return actor.world.setting
+    driver = run.drivers["sim"]
+    assert isinstance(driver, SimDriver)
+    return driver.world.setting
 
 
 def test_the_action_and_the_previous_value_are_journaled_before_the_change(tmp_path: Path) -> None:
@@ -42,9 +42,9 @@ def test_the_action_and_the_previous_value_are_journaled_before_the_change(tmp_p
     world.before_setting = lambda: seen.append([dict(e) for e in read_journal(tmp_path / "j")][-2:])
     with simulated_services(world):
         carry_out(world, plan_of(world, mode="serial"), tmp_path / "j", limits=Limits(stop_after=1))
-    ((announced, borrowed),) = seen
+    ((announced, override),) = seen
     assert (announced["event"], announced["act"]) == ("act_announced", "off")
-    assert (borrowed["event"], borrowed["previous"], borrowed["value"]) == ("borrowed", "all", "primaries")
+    assert (override["event"], override["previous"], override["value"]) == ("borrowed", "all", "primaries")
 
 
 def test_a_shared_override_is_restored_by_its_last_holder(run: Run) -> None:
@@ -60,15 +60,15 @@ def test_one_failed_restore_does_not_block_the_others(run: Run, monkeypatch: pyt
     run.record_override(run.plan.steps[0], "another", "key", previous=None, value="x")
     restored = []
 
-    def restore(self: SimActor, override: Override) -> None:
+    def restore(self: SimDriver, override: Override) -> None:
         if override.key == SETTING[1]:
             raise OperationFailed("no answer")
         restored.append(override.object)
 
-    monkeypatch.setattr(SimActor, "restore", restore)
+    monkeypatch.setattr(SimDriver, "restore", restore)
     assert [b.key for b, _ in run.restore_all()] == [SETTING[1]]
     assert restored == ["another"]
-    assert [loan.override.key for loan in run.state.active_overrides] == [SETTING[1]]
+    assert [override.override.key for override in run.state.active_overrides] == [SETTING[1]]
 
 
 @pytest.mark.parametrize(("done", "closing", "then"), [(False, True, "all"), (True, True, None), (False, False, None)])

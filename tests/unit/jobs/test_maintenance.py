@@ -33,16 +33,16 @@ CLUSTER = Cluster(
 
 
 def test_dependencies_stop_last_and_start_first() -> None:
-    found = on_host(CLUSTER, "node2", STANDS_ON.__getitem__)
-    assert [d.component for d in found] == ["kafka", "zk"]
-    actors: Any = defaultdict(object)
-    parts = maintenance(actors, found, "node2", ("reboot",))
+    deployments = on_host(CLUSTER, "node2", STANDS_ON.__getitem__)
+    assert [d.component for d in deployments] == ["kafka", "zk"]
+    drivers: Any = defaultdict(object)
+    parts = maintenance(drivers, deployments, "node2", ("reboot",))
     assert [(p.component, p.verb) for p in parts] == [
         ("kafka", ""), ("zk", ""), ("kafka", "stop"), ("zk", "stop"), ("host", ""), ("zk", "start"), ("kafka", "start"),
     ]  # fmt: skip
     assert {p.names for p in parts if p.component == "kafka"} == {("prod/kafka/node2",)}
     assert [p.together for p in parts] == [False, False, True, True, False, False, False]
-    assert "host" not in {p.component for p in maintenance(actors, found, "node2", ())}
+    assert "host" not in {p.component for p in maintenance(drivers, deployments, "node2", ())}
 
 
 def test_the_order_holds_through_a_system_that_is_on_other_hosts() -> None:
@@ -56,7 +56,7 @@ def test_the_order_holds_through_a_system_that_is_on_other_hosts() -> None:
 def test_an_engine_goes_before_the_datanode_and_comes_back_after_it(engine: str) -> None:
     for names in permutations((engine, "hdfs", "zk")):
         cluster = replace(CLUSTER, deployments=tuple(deployment(name, *HOSTS) for name in names))
-        found = on_host(cluster, "node1", lambda name: component(name).depends_on)
-        actors: Any = defaultdict(object)
-        acted = [p.component for p in maintenance(actors, found, "node1", ()) if p.verb]
-        assert acted == [engine, "hdfs", "zk", "zk", "hdfs", engine]
+        deployments = on_host(cluster, "node1", lambda name: component(name).depends_on)
+        drivers: Any = defaultdict(object)
+        components = [p.component for p in maintenance(drivers, deployments, "node1", ()) if p.verb]
+        assert components == [engine, "hdfs", "zk", "zk", "hdfs", engine]

@@ -24,7 +24,7 @@ from bdops.plugin.driver import StartupCheck
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.managers import ServiceStatus
 from bdops.transport.services.stop_timeouts import StopTimeout
-from tests.support.job_simulation import Seen, SimActor, World, identity, instance_of
+from tests.support.job_simulation import Seen, SimDriver, World, identity, instance_of
 
 INSTANCE = Instance(
     cluster="prod",
@@ -44,9 +44,9 @@ def plan(**changes: object) -> Plan:
     return Plan(command="zk restart", cluster="prod", waves=(), made_at="", by="", inventory={INSTANCE.name: facts})
 
 
-def differences(found: Plan, instance: Instance = INSTANCE) -> list[str]:
+def differences(saved_plan: Plan, instance: Instance = INSTANCE) -> list[str]:
     return stale_differences(
-        found, [Deployment(cluster="prod", component="zk", instances=(instance,), settings=instance.settings)]
+        saved_plan, [Deployment(cluster="prod", component="zk", instances=(instance,), settings=instance.settings)]
     )
 
 
@@ -70,7 +70,7 @@ def test_a_setting_that_a_newer_bdops_brought_makes_no_plan_stale() -> None:
     assert differences(replace(old, inventory={INSTANCE.name: facts})) == []
 
 
-class Unsure(SimActor):
+class Unsure(SimDriver):
     """A driver whose gate is always unknown."""
 
     def gate(self, state: Seen, baseline: Mapping[str, Any]) -> GateFacts:
@@ -78,7 +78,7 @@ class Unsure(SimActor):
         return GateFacts(names=frozenset(self.world.names), obstacles=(silent,))
 
 
-class Nameless(SimActor):
+class Nameless(SimDriver):
     def identity(self, state: Seen) -> str | None:
         return None
 
@@ -87,7 +87,7 @@ NO_HOSTS: Any = None
 """No host is contacted before a refusal."""
 
 
-def make(driver: SimActor, *names: str, ssh: Ssh = Ssh(), **options: Any) -> Planned:  # noqa: B008 - frozen
+def make(driver: SimDriver, *names: str, ssh: Ssh = Ssh(), **options: Any) -> Planned:  # noqa: B008 - frozen
     part = Part(
         component="sim",
         driver=driver,
@@ -103,7 +103,7 @@ def test_no_plan_is_made_if_a_gate_refuses_or_is_unknown() -> None:
     world = World(THREE)
     world.stop("sim/sim/c")
     with pytest.raises(Refused, match="SIM_QUORUM"):
-        make(SimActor(world), "sim/sim/a")
+        make(SimDriver(world), "sim/sim/a")
     with pytest.raises(Refused, match="SIM_SILENT"):
         make(Unsure(World(THREE)), "sim/sim/a")
 
@@ -115,7 +115,7 @@ class Paused(Unsure):
 
     def gate(self, state: Seen, baseline: Mapping[str, Any]) -> GateFacts:
         self.readings += 1
-        return (Unsure if self.readings == 1 else SimActor).gate(self, state, baseline)
+        return (Unsure if self.readings == 1 else SimDriver).gate(self, state, baseline)
 
 
 def test_a_server_that_misses_one_poll_is_polled_again() -> None:
@@ -130,7 +130,7 @@ def test_missing_ssh_is_reported_before_any_gate() -> None:
     world = World(THREE)
     world.stop("sim/sim/c")
     with pytest.raises(ConfigError, match="ssh: none"):
-        make(SimActor(world), "sim/sim/a", ssh=Ssh(none=True))
+        make(SimDriver(world), "sim/sim/a", ssh=Ssh(none=True))
 
 
 def test_no_plan_is_made_without_a_cluster_id() -> None:
@@ -141,21 +141,21 @@ def test_no_plan_is_made_without_a_cluster_id() -> None:
 def test_a_plan_is_for_the_cluster_that_it_was_made_for() -> None:
     made = replace(plan(), identities={"sim": "sim"})
     cluster = Cluster(name="sim", hosts=(), deployments=())
-    site = Site(cluster=cluster, drivers={"sim": SimActor(World(["a"]))}, pool=NO_HOSTS)
+    site = Site(cluster=cluster, drivers={"sim": SimDriver(World(["a"]))}, pool=NO_HOSTS)
     require_same_clusters(made, site)
     with pytest.raises(StalePlan):
         require_same_clusters(replace(made, identities={"sim": "another"}), site)
 
 
-class Drains(SimActor):
+class Drains(SimDriver):
     """A driver whose first server has a single replica. `acts` are the actions of its stop."""
 
     acts: tuple[str, ...] = ("stop",)
 
     def gate(self, state: Seen, baseline: Mapping[str, Any]) -> GateFacts:
         single = Obstacle("SIM_SINGLE", "x", "one copy", Permission.REFUSE, acceptable=True)
-        stranger = Obstacle("SIM_STRANGER", "y", "not in the inventory", Permission.UNKNOWN, acceptable=True)
-        obstacles = (stranger,) if state.setting == "drained" else (single, stranger)
+        unlisted = Obstacle("SIM_UNLISTED", "y", "not in the inventory", Permission.UNKNOWN, acceptable=True)
+        obstacles = (unlisted,) if state.setting == "drained" else (single, unlisted)
         return replace(super().gate(state, baseline), obstacles=obstacles)
 
     def emptied(self, state: Seen, instances: Collection[str]) -> Seen:
@@ -168,17 +168,17 @@ class Drains(SimActor):
 def test_a_stop_is_refused_at_once_for_problems_that_its_drain_does_not_fix() -> None:
     def refused(*names: str) -> set[str]:
         with pytest.raises(Refused) as caught:
-            make(actor, *names)
+            make(driver, *names)
         return {reason.rule for reason in caught.value.data["reasons"]}
 
-    actor = Drains(World(THREE))
-    assert refused(THREE[0]) == {"SIM_SINGLE", "SIM_STRANGER"}
-    actor.acts = (EMPTY, "stop")
-    assert refused(THREE[0]) == {"SIM_STRANGER"}
-    assert refused(*THREE[:2]) == {"SIM_STRANGER", "SIM_QUORUM"}, "none of them comes back"
+    driver = Drains(World(THREE))
+    assert refused(THREE[0]) == {"SIM_SINGLE", "SIM_UNLISTED"}
+    driver.acts = (EMPTY, "stop")
+    assert refused(THREE[0]) == {"SIM_UNLISTED"}
+    assert refused(*THREE[:2]) == {"SIM_UNLISTED", "SIM_QUORUM"}, "none of them comes back"
 
 
-class Full(SimActor):
+class Full(SimDriver):
     """A driver whose cluster lacks the space for the planned moves."""
 
     def targets(self, state: Seen, instances: Collection[str], verb: str) -> tuple[Target, ...]:
@@ -194,7 +194,7 @@ def test_refused_moves_are_refused_before_the_prompt() -> None:
         make(Full(World(THREE)), "sim/sim/a")
 
 
-class SlowToEnd(SimActor):
+class SlowToEnd(SimDriver):
     def targets(self, state: Seen, instances: Collection[str], verb: str) -> tuple[Target, ...]:
         return tuple(Target(name=n, instance=n, acts=(verb,), args={STOP_TAKES_S: 240}) for n in instances)
 
@@ -207,21 +207,21 @@ def test_a_short_stop_timeout_is_refused_and_an_unknown_one_is_noted(
     with pytest.raises(Refused, match=r"STOP_TIMEOUT: TimeoutStopSec: .* set it to 240 or more"):
         make(SlowToEnd(World(THREE)), THREE[0])
     monkeypatch.setattr(planning, "stop_timeout", lambda pool, instance: StopTimeout(None, "plain commands"))
-    (said,) = make(SlowToEnd(World(THREE)), THREE[0]).plan.consequences
-    assert "is unknown (plain commands)" in said
+    (note,) = make(SlowToEnd(World(THREE)), THREE[0]).plan.consequences
+    assert "is unknown (plain commands)" in note
 
 
 def test_a_job_beside_others_takes_no_lease(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Site, "lease", lambda *_: pytest.fail("it asked for one"))
-    actor = SimActor(World(THREE))
-    made = make(actor, beside=True).plan
-    site = Site(cluster=Cluster(name="sim", hosts=(), deployments=()), drivers={"sim": actor}, pool=NO_HOSTS)
+    driver = SimDriver(World(THREE))
+    made = make(driver, beside=True).plan
+    site = Site(cluster=Cluster(name="sim", hosts=(), deployments=()), drivers={"sim": driver}, pool=NO_HOSTS)
     listener = Listener(event=lambda event: None, waiting=lambda step, what: None, say=print)
     with open_run(JobStore(tmp_path).create(made), made, site, listener, Control()) as run:
         run.lease.check()
 
 
-class WrongPort(SimActor):
+class WrongPort(SimDriver):
     def presumed_down(self, state: Seen) -> Collection[str]:
         return THREE[:2]
 
@@ -230,15 +230,15 @@ def test_a_server_that_runs_at_another_port_is_not_restarted_as_if_it_were_down(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     running = ServiceProcess(ServiceStatus("running", "simulated"), identity(7))
-    found = {THREE[0]: running, THREE[1]: replace(running, process=None), THREE[2]: running}
-    monkeypatch.setattr(planning, "read_all_processes", lambda pool, some: {i.name: found[i.name] for i in some})
+    statuses = {THREE[0]: running, THREE[1]: replace(running, process=None), THREE[2]: running}
+    monkeypatch.setattr(planning, "read_all_processes", lambda pool, some: {i.name: statuses[i.name] for i in some})
     with pytest.raises(Refused, match=r"SERVER_RUNS: .*its port in the inventory"):
         make(WrongPort(World(THREE)), THREE[0])
     assert make(WrongPort(World(THREE)), THREE[0], accepted=("SERVER_RUNS",)).accepted
     assert not make(WrongPort(World(THREE)), *THREE[1:]).accepted
 
 
-class BrokenFile(SimActor):
+class BrokenFile(SimDriver):
     def check_startup(self, instances: Collection[str]) -> dict[str, StartupCheck]:
         starts = {THREE[0]: StartupCheck(fault="not valid XML"), THREE[1]: StartupCheck(unchecked="no such file")}
         return {name: start for name, start in starts.items() if name in instances}
@@ -246,7 +246,7 @@ class BrokenFile(SimActor):
 
 def test_a_broken_file_does_not_hold_a_server_that_is_emptied(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(planning, "read_all_processes", lambda pool, some: {})
-    step = make(SimActor(World(THREE)), THREE[0]).plan.steps[0]
+    step = make(SimDriver(World(THREE)), THREE[0]).plan.steps[0]
     starts = {THREE[0]: StartupCheck(fault="not valid XML")}
     assert check_next_start(step, starts, (), ()).reasons
     assert not check_next_start(replace(step, acts=(EMPTY, *step.acts)), starts, (), ()).reasons
@@ -254,10 +254,10 @@ def test_a_broken_file_does_not_hold_a_server_that_is_emptied(monkeypatch: pytes
 
 def test_a_broken_file_holds_only_a_server_that_serves(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(planning, "read_all_processes", lambda pool, some: {})
-    actor = BrokenFile(World(THREE))
+    driver = BrokenFile(World(THREE))
     with pytest.raises(Refused, match=r"BROKEN_CONFIG: .*not valid XML"):
-        make(actor, *THREE)
-    assert make(actor, *THREE, accepted=("BROKEN_CONFIG",)).accepted
-    assert "not checked: no such file" in make(actor, THREE[1]).plan.consequences[-1]
-    monkeypatch.setattr(actor, "down", lambda state: {THREE[0]: "refused"})
-    assert "would not start: not valid XML" in make(actor, THREE[0]).plan.consequences[-1]
+        make(driver, *THREE)
+    assert make(driver, *THREE, accepted=("BROKEN_CONFIG",)).accepted
+    assert "not checked: no such file" in make(driver, THREE[1]).plan.consequences[-1]
+    monkeypatch.setattr(driver, "down", lambda state: {THREE[0]: "refused"})
+    assert "would not start: not valid XML" in make(driver, THREE[0]).plan.consequences[-1]

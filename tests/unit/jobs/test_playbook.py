@@ -26,7 +26,7 @@ from bdops.jobs.playbook import OperationResult, PlaybookDriver
 from bdops.jobs.run import Run
 from bdops.jobs.state import JobState, replay
 from bdops.jobs.store import JobStore
-from tests.support.job_simulation import Killed, SimActor, SimLease, World, plan_of, simulated_services
+from tests.support.job_simulation import Killed, SimDriver, SimLease, World, plan_of, simulated_services
 from tests.unit.jobs.test_engine import THREE, is_good
 
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
@@ -77,7 +77,7 @@ class SimOperations:
 
     @contextmanager
     def site(self, plan: Plan) -> Iterator[Site]:
-        yield Site(cluster=cluster_of(self.script.world), drivers={"sim": SimActor(self.script.world)}, pool=None)  # type: ignore[arg-type]
+        yield Site(cluster=cluster_of(self.script.world), drivers={"sim": SimDriver(self.script.world)}, pool=None)  # type: ignore[arg-type]
 
     def listener(self, plan: Plan, waiting: Callable[[str], None]) -> Listener:
         return Listener(event=lambda e: None, waiting=lambda step, what: None, say=lambda text: None)
@@ -86,7 +86,7 @@ class SimOperations:
         self.script.on_check()
         return ("not well" if self.script.fails else None), {}
 
-    def approve(self, question: str, told_to_stop: Callable[[], bool]) -> str:
+    def approve(self, question: str, stop_requested: Callable[[], bool]) -> str:
         if "approve" in self.script.fails:
             raise BdopsError("no", code="NOT_APPROVED")
         return "me"
@@ -111,17 +111,17 @@ def cluster_of(world: World) -> Cluster:
     return Cluster(name="sim", hosts=tuple(i.host for i in instances), deployments=(deployment,))
 
 
-def step(do: str, phase: Phase = "", act: str = "operation", **more: Any) -> Target:
+def step(do: str, phase: Phase = "", action: str = "operation", **more: Any) -> Target:
     args = {"register": None, "key": None, "exit_codes": [0], "go_on": False, "where": "book.yaml:1", "when": None}
     own = {"wait": {"timeout_s": 0.05, "interval_s": 0.01}, "approve": "go on?", "archive": "/x"}
-    return Target(name=f"{do} {phase}", acts=(act,), phase=phase, args={"do": do, **args, **own, **more})
+    return Target(name=f"{do} {phase}", acts=(action,), phase=phase, args={"do": do, **args, **own, **more})
 
 
 WHOLE = (
     step("look", register="first"),
     step("sim restart"),
     step("after", when="first"),
-    step("sure", act="approve"),
+    step("sure", action="approve"),
     step("failed", "failure"),
     step("end", "end"),
 )
@@ -163,7 +163,7 @@ def play(
     folder.mkdir(exist_ok=True)
     with mortal(script):
         journal = launch.Journal(folder / "journal.jsonl")
-        actor = PlaybookDriver("sim", SimOperations(script))
+        driver = PlaybookDriver("sim", SimOperations(script))
         run = Run(
             job_id=folder.name,
             plan=plan,
@@ -171,7 +171,7 @@ def play(
             state=replay(journal.events),
             lease=Lease(),  # type: ignore[arg-type]
             pool=None,  # type: ignore[arg-type]
-            drivers={"playbook": actor},
+            drivers={"playbook": driver},
             instances={},
             control=control or Control(),
         )
@@ -288,7 +288,7 @@ def test_results_reach_later_steps_and_a_tolerated_failure_is_recorded(tmp_path:
 
 def test_a_wait_times_out_with_the_unmet_condition(tmp_path: Path) -> None:
     script = Script(World(THREE, setting="all"), fails={"x"})
-    outcome = play(script, book((step("wait", act="wait-for"),)), tmp_path / "j")
+    outcome = play(script, book((step("wait", action="wait-for"),)), tmp_path / "j")
     assert outcome is not None
     assert outcome.error is not None
     assert (outcome.error.code, "not well" in outcome.error.message) == ("WAITED_IN_VAIN", True)
@@ -302,7 +302,7 @@ def test_a_signal_ends_a_wait_soon(tmp_path: Path) -> None:
         control.ask_to_pause("SIGTERM")
 
     script.on_check = signalled
-    long = step("wait", act="wait-for", wait={"timeout_s": 3600, "interval_s": 3600})
+    long = step("wait", action="wait-for", wait={"timeout_s": 3600, "interval_s": 3600})
     began = time.monotonic()
     outcome = play(script, book((long, step("failed", "failure"))), tmp_path / "j", control=control)
     assert outcome is not None
@@ -321,7 +321,7 @@ def test_a_job_that_left_something_out_is_no_success(
         self.script.seen.append(args.do or "")
         only = Step(id="1", component="sim", name="a", acts=("on",), args={INDEPENDENT: "a"})
         with self.site(plan := plan_of(self.script.world)) as site:
-            facts = {name: fingerprint(one) for name, one in site.instances.items()}
+            facts = {name: fingerprint(instance) for name, instance in site.instances.items()}
             take(Planned(plan=replace(plan, waves=((only,),), inventory=facts)), site)
         return OperationResult(exit_code=1, data={})
 

@@ -24,7 +24,7 @@ from bdops.jobs.saved import new_reasons, require_unused, revalidate, save_plan,
 from bdops.jobs.store import JobStore
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.managers import ServiceStatus
-from tests.support.job_simulation import SimActor, World, identity, instance_of, plan_of
+from tests.support.job_simulation import SimDriver, World, identity, instance_of, plan_of
 from tests.unit.jobs.test_unfinished import begun
 
 NAMES = [f"sim/sim/n{n}" for n in range(1, 6)]
@@ -32,14 +32,14 @@ NAMES = [f"sim/sim/n{n}" for n in range(1, 6)]
 
 @pytest.fixture
 def world(monkeypatch: pytest.MonkeyPatch) -> World:
-    found = World(list(NAMES))
+    simulated = World(list(NAMES))
 
     def process(name: str) -> ServiceProcess:
-        number = found.processes[name]
+        number = simulated.processes[name]
         return ServiceProcess(ServiceStatus("running", "simulated"), identity(number) if number else None)
 
     monkeypatch.setattr(saved, "read_all_processes", lambda pool, some: {i.name: process(i.name) for i in some})
-    return found
+    return simulated
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def site_of(world: World, names: list[str] = NAMES) -> Site:
     instances = tuple(map(instance_of, names))
     deployment = Deployment(cluster="sim", component="sim", instances=instances, settings=None)
     cluster = Cluster(name="sim", hosts=tuple(i.host for i in instances), deployments=(deployment,))
-    return Site(cluster=cluster, drivers={"sim": SimActor(world)}, pool=None)  # type: ignore[arg-type]
+    return Site(cluster=cluster, drivers={"sim": SimDriver(world)}, pool=None)  # type: ignore[arg-type]
 
 
 def test_a_plan_is_read_with_its_digest_and_a_planner_keeps_its_keys(plan: Plan, tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ from bdops.jobs.undo import steps_to_undo
 
 
 @pytest.mark.parametrize(
-    ("acts", "attempts", "done", "is_undone"),
+    ("actions", "attempts", "done", "is_undone"),
     [
         pytest.param((GATE, "drain"), {}, False, False, id="stopped at its gate"),
         pytest.param((GATE, "drain"), {}, True, False, id="found done"),
@@ -22,8 +22,10 @@ from bdops.jobs.undo import steps_to_undo
         pytest.param(("drain", "undrain", "restart"), {"drain": 1}, True, False, id="a whole restart"),
     ],
 )
-def test_which_steps_are_undone(acts: tuple[str, ...], attempts: dict[str, int], done: bool, is_undone: bool) -> None:
-    plan: Any = SimpleNamespace(steps=[Step(id="1", component="yarn", name="node1", acts=acts)])
+def test_which_steps_are_undone(
+    actions: tuple[str, ...], attempts: dict[str, int], done: bool, is_undone: bool
+) -> None:
+    plan: Any = SimpleNamespace(steps=[Step(id="1", component="yarn", name="node1", acts=actions)])
     state = JobState(steps={"1": StepState(started=True, attempts=attempts, done=done)})
     assert bool(steps_to_undo(plan, state)) == is_undone
 

@@ -45,22 +45,22 @@ def test_a_paused_or_killed_job_is_found_with_what_is_left_of_it(store: JobStore
     begun(store, plan(cluster="other"), done=1)
     killed = begun(store, plan("kafka stop"), done=2, end=None)
     with begun(store, plan("kafka start"), done=1, end=None).locked():
-        (found,) = unfinished_jobs(store, "prod")
-    assert found.job == killed
-    assert [s.instance for s in found.rest.steps] == [NODES[2]]
-    assert len(found.rest.waves) == 1
-    assert found.done == NODES[:2]
-    assert found.words == f"{killed.id}: 2 of 3 steps done, interrupted"
+        (unfinished_job,) = unfinished_jobs(store, "prod")
+    assert unfinished_job.job == killed
+    assert [s.instance for s in unfinished_job.rest.steps] == [NODES[2]]
+    assert len(unfinished_job.rest.waves) == 1
+    assert unfinished_job.done == NODES[:2]
+    assert unfinished_job.words == f"{killed.id}: 2 of 3 steps done, interrupted"
 
 
 def test_the_same_work_is_the_same_command_for_the_same_instances(store: JobStore) -> None:
     paused = begun(store, plan(), done=1)
-    found = unfinished_jobs(store, "prod")
-    same = same_work(found, "kafka restart", list(reversed(NODES)))
+    unfinished_list = unfinished_jobs(store, "prod")
+    same = same_work(unfinished_list, "kafka restart", list(reversed(NODES)))
     assert same is not None
     assert same.job == paused
-    assert same_work(found, "kafka restart", NODES[:1]) is None
-    assert same_work(found, "kafka stop", NODES) is None
+    assert same_work(unfinished_list, "kafka restart", NODES[:1]) is None
+    assert same_work(unfinished_list, "kafka stop", NODES) is None
 
 
 def test_a_new_plan_lists_paused_jobs(store: JobStore) -> None:

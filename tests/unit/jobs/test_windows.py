@@ -26,7 +26,7 @@ from bdops.jobs.journal import Journal
 from bdops.jobs.launch import Site
 from bdops.jobs.planning import Planned, fingerprint
 from bdops.plugin.job_marker import LeaseOwner
-from tests.support.job_simulation import SimActor, World, plan_of, simulated_services
+from tests.support.job_simulation import SimDriver, World, plan_of, simulated_services
 
 NAMES = [f"sim/zk/node{n}" for n in (1, 2, 3)]
 HOUR_S = 3600
@@ -41,8 +41,8 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path / "state"))
     monkeypatch.setenv("BDOPS_INVENTORY", str(tmp_path / "inventory.yaml"))
-    with simulated_services(one := World(NAMES)):
-        yield one
+    with simulated_services(simulated := World(NAMES)):
+        yield simulated
 
 
 def planned(world: World, site: Site) -> Plan:
@@ -53,7 +53,7 @@ def planned(world: World, site: Site) -> Plan:
     return replace(plan, waves=tuple(zip(steps)), inventory=inventory)
 
 
-def restart(driver: SimActor, session: Session, between: str | None = None) -> None:
+def restart(driver: SimDriver, session: Session, between: str | None = None) -> None:
     limits = Limits(within_s=window_seconds(session, None, between))
     with open_site(session, "sim", ["zk"], {"zk": lambda *_: driver}) as opened:
         site = replace(opened, keepers=())
@@ -67,9 +67,9 @@ def hours(begins: float, ends: float) -> str:
 
 
 @pytest.fixture
-def slow(world: World) -> SimActor:
+def slow(world: World) -> SimDriver:
     """Record an earlier job in which the large server took three hours, and the others a minute."""
-    with open_site(Session(), "sim", ["zk"], {"zk": lambda *_: SimActor(world)}) as site:
+    with open_site(Session(), "sim", ["zk"], {"zk": lambda *_: SimDriver(world)}) as site:
         plan = planned(world, site)
     journal = Journal(store().create(plan).journal_path)
     journal.append("started", by="ann")
@@ -78,22 +78,22 @@ def slow(world: World) -> SimActor:
         journal.append("step_done", step=step.id, seconds=3 * HOUR_S if step.role == "large" else 60)
     journal.append("done")
     journal.close()
-    return SimActor(world)
+    return SimDriver(world)
 
 
-def stopped(driver: SimActor, session: Session, between: str | None = None) -> BdopsError:
+def stopped(driver: SimDriver, session: Session, between: str | None = None) -> BdopsError:
     with pytest.raises(BdopsError) as raised:
         restart(driver, session, between)
     return raised.value
 
 
-def test_the_window_fit_is_shown_before_the_prompt(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_window_fit_is_shown_before_the_prompt(slow: SimDriver, capsys: pytest.CaptureFixture[str]) -> None:
     assert "there is no terminal" in stopped(slow, Session(), hours(-1, 2)).message
     assert "2 of 3 waves fit into the window" in capsys.readouterr().err
     assert set(slow.world.starts.values()) == {0}
 
 
-def test_the_next_night_resumes_the_job(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_next_night_resumes_the_job(slow: SimDriver, capsys: pytest.CaptureFixture[str]) -> None:
     paused = stopped(slow, Session(yes=True, alone=True), hours(-1, 2))
     assert (paused.code, paused.exit_code) == ("WINDOW_ENDS", ExitCode.PAUSED)
     assert stopped(slow, Session(yes=True, alone=True), hours(6, 12)).code == "WINDOW_CLOSED"
@@ -101,22 +101,22 @@ def test_the_next_night_resumes_the_job(slow: SimActor, capsys: pytest.CaptureFi
     capsys.readouterr()
     restart(slow, Session(yes=True, alone=True), hours(-1, 8))
     assert list(slow.world.starts.values()) == [1, 1, 1]
-    said = capsys.readouterr().err
-    assert f"this resumes job {paused.data['job']}" in said
-    assert "fit into the window" in said
+    stderr = capsys.readouterr().err
+    assert f"this resumes job {paused.data['job']}" in stderr
+    assert "fit into the window" in stderr
     assert [job.state().status for job in store().jobs()] == ["done", "done"]
 
 
-def test_a_window_too_short_for_the_rest_is_refused_before_the_prompt(slow: SimActor) -> None:
+def test_a_window_too_short_for_the_rest_is_refused_before_the_prompt(slow: SimDriver) -> None:
     stopped(slow, Session(yes=True, alone=True), hours(-1, 2))
     assert stopped(slow, Session(), hours(-1, 2)).code == "WINDOW_TOO_SHORT"
 
 
 def test_without_ssh_a_job_needs_alone(world: World) -> None:
-    refused = stopped(SimActor(world), Session(yes=True))
+    refused = stopped(SimDriver(world), Session(yes=True))
     assert (refused.code, "--alone" in str(refused.hint)) == ("LEASE_UNKNOWN", True)
     assert (set(world.starts.values()), list(store().jobs())) == ({0}, [])
-    restart(SimActor(world), Session(yes=True, alone=True))
+    restart(SimDriver(world), Session(yes=True, alone=True))
     assert set(world.starts.values()) == {1}
 
 
@@ -134,7 +134,7 @@ class Taken:
 
 
 def test_alone_does_not_override_another_jobs_lease(world: World) -> None:
-    class Shared(SimActor):
+    class Shared(SimDriver):
         def job_marker(self) -> Taken:
             return Taken()
 
@@ -142,7 +142,7 @@ def test_alone_does_not_override_another_jobs_lease(world: World) -> None:
     assert set(world.starts.values()) == {0}
 
 
-def test_a_late_yes_does_not_move_the_window(slow: SimActor, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_late_yes_does_not_move_the_window(slow: SimDriver, monkeypatch: pytest.MonkeyPatch) -> None:
     later = SimpleNamespace(time=lambda: time.time() + 9 * HOUR_S)
     monkeypatch.setattr(
         "bdops.cli.job_runner.confirm", lambda *_: monkeypatch.setattr("bdops.jobs.executor.time", later)
@@ -157,7 +157,7 @@ def test_the_window_of_a_fix_is_checked_before_hive_is_queried(world: World) -> 
     assert "outside the window" in subprocess.run(argv, capture_output=True, text=True, check=False).stderr
 
 
-def test_a_night_job_can_be_tried_by_day(slow: SimActor, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_night_job_can_be_tried_by_day(slow: SimDriver, capsys: pytest.CaptureFixture[str]) -> None:
     restart(slow, Session(dry_run=True), hours(6, 12))
     assert "is closed now" in capsys.readouterr().err
     assert set(slow.world.starts.values()) == {0}

@@ -58,7 +58,7 @@ finally:
 
 
 @pytest.mark.parametrize(
-    ("text", "line", "says"),
+    ("text", "line", "expected"),
     [
         ("steps:\n  - {do: zk restrt}\n", 4, "did you mean zk restart"),
         ("steps:\n  - do: zk restart\n    with: {selektor: node1}\n", 5, "did you mean selector"),
@@ -100,9 +100,9 @@ finally:
         ("steps: {{ steps }}\n", 3, "plain text"),
     ],
 )
-def test_each_error_has_its_line(text: str, line: int, says: str, tmp_path: Path) -> None:
+def test_each_error_has_its_line(text: str, line: int, expected: str, tmp_path: Path) -> None:
     errors = wrong(tmp_path, HEAD + text)
-    assert any(e.startswith(f"{line}: ") and says in e for e in errors), errors
+    assert any(e.startswith(f"{line}: ") and expected in e for e in errors), errors
 
 
 def test_all_errors_are_named_in_one_run(tmp_path: Path) -> None:

@@ -24,8 +24,8 @@ def done(phase: str, results: Mapping[str, Any], *given: str) -> list[str]:
     """Return the steps of a phase that run, given these earlier results."""
     book = load_playbook(NIGHTLY, operations())
     targets = plan_targets(book, resolve_parameters(book, ("hdfs_destination=/data", *given)), AROUND, operations())
-    mine = [t for t in targets if t.phase == phase and t.acts == ("operation",)]
-    return [t.args["do"] for t in mine if ready(step_arguments(t, PlaybookArguments), results) is not None]
+    in_phase = [t for t in targets if t.phase == phase and t.acts == ("operation",)]
+    return [t.args["do"] for t in in_phase if ready(step_arguments(t, PlaybookArguments), results) is not None]
 
 
 @pytest.mark.parametrize(("exit_code", "prunes"), [(0, True), (1, True), (2, False), (3, False)])
@@ -47,6 +47,6 @@ def test_the_summary_lists_the_worst_checks() -> None:
         return {"code": code, "subject": "shop", "summary": "x", "severity": severity}
 
     some = [check("A", "warning"), check("B", "warning"), *(check(f"C{n}", "critical") for n in range(5))]
-    told = summarize_checks({"severity": "critical", "checks": some})
-    assert told == "critical: C0 shop: x; C1 shop: x; C2 shop: x; C3 shop: x; and 1 more"
+    summary = summarize_checks({"severity": "critical", "checks": some})
+    assert summary == "critical: C0 shop: x; C1 shop: x; C2 shop: x; C3 shop: x; and 1 more"
     assert summarize_checks({"severity": "ok", "checks": []}) == "ok: all"

@@ -30,7 +30,7 @@ def planned(folder: Path, text: str, *given: str, around: ClusterContext = AROUN
 
 
 def test_a_loop_yields_one_step_per_host(tmp_path: Path) -> None:
-    found = planned(
+    planned_steps = planned(
         tmp_path,
         """\
 parameters: {what: {help: a}}
@@ -45,14 +45,19 @@ steps:
 """,
         "what=kafka",
     )
-    assert [t.name for t in found] == ["kafka it (kafka-1)", "kafka it (kafka-2)", "zk restart", "zk restart #2"]
-    assert [t.args["given"] for t in found[:2]] == [{"selector": "kafka-1"}, {"selector": "kafka-2"}]
-    assert [t.rank for t in found] == [0, 1, 2, 3]
-    assert json.loads(json.dumps([dict(t.args) for t in found])) == [dict(t.args) for t in found]
+    assert [t.name for t in planned_steps] == [
+        "kafka it (kafka-1)",
+        "kafka it (kafka-2)",
+        "zk restart",
+        "zk restart #2",
+    ]
+    assert [t.args["given"] for t in planned_steps[:2]] == [{"selector": "kafka-1"}, {"selector": "kafka-2"}]
+    assert [t.rank for t in planned_steps] == [0, 1, 2, 3]
+    assert json.loads(json.dumps([dict(t.args) for t in planned_steps])) == [dict(t.args) for t in planned_steps]
 
 
 def test_a_decidable_condition_is_evaluated_at_planning_time(tmp_path: Path) -> None:
-    found = planned(
+    planned_steps = planned(
         tmp_path,
         """\
 steps:
@@ -63,13 +68,13 @@ steps:
   - {do: zk restart, for_each: {hosts: nowhere}, when: 1 > 2}
 """,
     )
-    assert [t.acts for t in found] == [
+    assert [t.acts for t in planned_steps] == [
         ("skip",), ("operation",), ("operation",), ("operation",), ("skip",),
     ]  # fmt: skip
-    assert found[3].name == "zk restart (b)"
-    assert "skipped: not ('kafka' in cluster.components)" in found[0].note
-    assert (found[1].args["when"], found[2].args["when"]) == (None, "results.a.failed")
-    assert "planned when it is reached" in found[2].note
+    assert planned_steps[3].name == "zk restart (b)"
+    assert "skipped: not ('kafka' in cluster.components)" in planned_steps[0].note
+    assert (planned_steps[1].args["when"], planned_steps[2].args["when"]) == (None, "results.a.failed")
+    assert "planned when it is reached" in planned_steps[2].note
 
 
 def test_a_template_with_results_is_rendered_when_its_step_is_reached(tmp_path: Path) -> None:
@@ -112,7 +117,7 @@ steps:
 
 
 @pytest.mark.parametrize(
-    ("given", "says"),
+    ("given", "expected"),
     [
         ((), "requires rack"),
         (("rack",), "expected name=value"),
@@ -126,16 +131,16 @@ steps:
         (("rack=" + "x" * 3000,), "text of at most"),
     ],
 )
-def test_a_parameter_that_does_not_fit_is_usage(given: tuple[str, ...], says: str, tmp_path: Path) -> None:
+def test_a_parameter_that_does_not_fit_is_usage(given: tuple[str, ...], expected: str, tmp_path: Path) -> None:
     book = read(tmp_path, HEAD + PARAMETERS)
-    with pytest.raises(UsageError, match=says):
+    with pytest.raises(UsageError, match=expected):
         resolve_parameters(book, given)
 
 
 def test_parameters_have_their_types_and_defaults_and_are_in_the_help(tmp_path: Path) -> None:
     book = read(tmp_path, HEAD + PARAMETERS)
-    found = resolve_parameters(book, ["rack=01", "limit=5", "even=yes", "how=fast"])
-    assert found == {"rack": "01", "limit": 5, "even": True, "size": "1GB", "how": "fast"}
+    values = resolve_parameters(book, ["rack=01", "limit=5", "even=yes", "how=fast"])
+    assert values == {"rack": "01", "limit": 5, "even": True, "size": "1GB", "how": "fast"}
     text = playbook_help(book)
     for words in ("What it is for.", "Which rack. [text; required]", "[fast|slow; default: slow]", "1. check"):
         assert words in text

@@ -60,14 +60,19 @@ def test_no_shipped_playbook_asks_again(name: str) -> None:
 
 @pytest.fixture(scope="module")
 def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
-    with running_sshd(tmp_path_factory.mktemp("sshd"), own_address(3), eventually) as one:
-        yield one
+    with running_sshd(tmp_path_factory.mktemp("sshd"), own_address(3), eventually) as sshd:
+        yield sshd
 
 
 def run(folder: Path, host: Host, steps: str, *, work_dir: Path | None = None, **ssh: Any) -> list[str]:
     """Return the arguments that run a playbook with these steps on the host."""
-    told = {"user": host.ssh.user, "port": host.ssh.port, "keys": host.ssh.keys, "known_hosts": host.ssh.known_hosts}
-    node = {"address": host.address, "ssh": {**told, "agent": False, **ssh}}
+    ssh_settings = {
+        "user": host.ssh.user,
+        "port": host.ssh.port,
+        "keys": host.ssh.keys,
+        "known_hosts": host.ssh.known_hosts,
+    }
+    node = {"address": host.address, "ssh": {**ssh_settings, "agent": False, **ssh}}
     cluster = {"work_dir": str(work_dir or folder / "work"), "hosts": {"node1": node}}
     (folder / "inventory.yaml").write_text(json.dumps({"version": 1, "clusters": {"prod": cluster}}))
     (folder / "book.yaml").write_text(f"version: 1\nhelp: A test.\nsteps: [{steps}]\n")
@@ -93,7 +98,7 @@ def test_one_yes_is_enough(host: Host, tmp_path: Path) -> None:
 def test_a_dry_run_finds_what_is_missing_and_does_nothing(host: Host, tmp_path: Path) -> None:
     done = tmp_path / "done"
     (tmp_path / "a file").touch()
-    for argv, code, said in (
+    for argv, code, expected in (
         (lambda: run(tmp_path, host, touch(done)), 0, "logins and permissions: 2 ok"),
         (lambda: run(tmp_path, host, touch(done), user="stranger"), 4, "needed for: touch it"),
         (lambda: run(tmp_path, host, touch(done), work_dir=tmp_path / "a file/x"), 4, "may not write to"),
@@ -101,7 +106,7 @@ def test_a_dry_run_finds_what_is_missing_and_does_nothing(host: Host, tmp_path: 
         (lambda: run(tmp_path, host, touch(done), port=1), 0, "not known: node1: connection refused"),
     ):
         ran = bdops(*argv(), "--dry-run", home=tmp_path)
-        assert (ran.returncode, said in ran.stdout) == (code, True), (ran.stdout, ran.stderr)
+        assert (ran.returncode, expected in ran.stdout) == (code, True), (ran.stdout, ran.stderr)
     assert not done.exists()
     assert not (tmp_path / "work").exists()
 

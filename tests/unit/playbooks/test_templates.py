@@ -113,7 +113,7 @@ def test_a_templates_variables_are_found_without_rendering() -> None:
 @given(st.text(st.sampled_from("{}%#()[]'\"|.,_-+~ abx01words\n*<>="), max_size=60))
 def test_arbitrary_input_gives_a_bounded_value_or_a_value_error(source: str) -> None:
     try:
-        found = render("{{" + source + "}}", CONTEXT)
+        rendered = render("{{" + source + "}}", CONTEXT)
     except ValueError:
         return
-    assert not isinstance(found, str) or len(found) <= MAX_TEXT_CHARS
+    assert not isinstance(rendered, str) or len(rendered) <= MAX_TEXT_CHARS

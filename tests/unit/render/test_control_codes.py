@@ -57,8 +57,8 @@ def job(stream: TextIO) -> None:
 
 
 def change(stream: TextIO) -> None:
-    found = Change(subject="prod/kafka", code="X", before=Severity.OK, after=Severity.CRITICAL, since=NOW, summary=EVIL)
-    write_lines(View(survey=None, age_s=0, is_checking=False, jobs=()), [found], NOW, stream)
+    base = Change(subject="prod/kafka", code="X", before=Severity.OK, after=Severity.CRITICAL, since=NOW, summary=EVIL)
+    write_lines(View(survey=None, age_s=0, is_checking=False, jobs=()), [base], NOW, stream)
 
 
 def explained(stream: TextIO, verbose: int = 1) -> None:

@@ -18,18 +18,18 @@ def text(visits: list[ProbeResult], verbose: int = 0) -> str:
     return out.getvalue()
 
 
-def hosts(count: int, said: str = "") -> list[ProbeResult]:
+def hosts(count: int, detail: str = "") -> list[ProbeResult]:
     return [
         ProbeResult(
-            subject="prod/host", server=f"node{n}", door="SSH", port=22, said=said.format(n), hint=f"accept {n}"
+            subject="prod/host", server=f"node{n}", door="SSH", port=22, said=detail.format(n), hint=f"accept {n}"
         )
         for n in range(1, count + 1)
     ]
 
 
 def test_300_servers_are_a_line() -> None:
-    found = [replace(v, state="open", login="ops") for v in hosts(300)]
-    assert text(found) == "prod/host\n  ok    SSH 22  node[1-300]  as ops\n300 endpoints: all reachable\n"
+    results = [replace(v, state="open", login="ops") for v in hosts(300)]
+    assert text(results) == "prod/host\n  ok    SSH 22  node[1-300]  as ops\n300 endpoints: all reachable\n"
 
 
 def test_unknown_host_keys_are_grouped_with_the_first_hint() -> None:
@@ -53,8 +53,10 @@ def test_a_failure_of_all_endpoints_of_a_server_is_shown_once_and_last() -> None
 
 def test_more_of_each_server_with_v() -> None:
     shown = Certificate(names=("a.b", "10.0.0.1"), issuer="CN=ours", trusted=True)
-    one = ProbeResult(subject="p/es", server="n1", door="HTTP", address="a.b", state="open", resolves_to=("10.0.0.1",))
-    both = [replace(one, certificate=shown), replace(one, server="n2")]
+    probe = ProbeResult(
+        subject="p/es", server="n1", door="HTTP", address="a.b", state="open", resolves_to=("10.0.0.1",)
+    )
+    both = [replace(probe, certificate=shown), replace(probe, server="n2")]
     assert len(text(both).splitlines()) == 3
     lines = text(both, verbose=1).splitlines()
     assert len(lines) == 4
@@ -62,12 +64,13 @@ def test_more_of_each_server_with_v() -> None:
 
 
 def test_a_server_that_showed_no_certificate_in_time_hides_no_other() -> None:
-    one = ProbeResult(subject="p/es", server="n1", door="HTTP", state="open")
+    probe = ProbeResult(subject="p/es", server="n1", door="HTTP", state="open")
     ends = (datetime(2027, 3, 1, tzinfo=UTC), datetime(2027, 2, 1, tzinfo=UTC))
     shown = [
-        replace(one, server=f"n{n}", certificate=Certificate(until=end, trusted=True)) for n, end in enumerate(ends, 2)
+        replace(probe, server=f"n{n}", certificate=Certificate(until=end, trusted=True))
+        for n, end in enumerate(ends, 2)
     ]
-    assert "n[1-3]  certificate trusted, until 2027-02-01" in text([one, *shown])
+    assert "n[1-3]  certificate trusted, until 2027-02-01" in text([probe, *shown])
 
 
 def test_control_codes_in_server_text_are_escaped() -> None:

@@ -32,9 +32,9 @@ cells = st.lists(words, min_size=1, max_size=6).map(" ".join)
 @settings(max_examples=40)
 @given(st.lists(st.lists(cells, min_size=5, max_size=5), min_size=1, max_size=3), st.integers(50, 130))
 def test_any_table_fits_with_every_word_whole(rows: list[list[str]], width: int) -> None:
-    found = lines([Column(key) for key in "vwxyz"], [dict(zip("vwxyz", row, strict=True)) for row in rows], width)
-    assert max(map(len, found)) <= width
-    assert {word for row in rows for cell in row for word in cell.split()} <= set(" ".join(found).split())
+    table_lines = lines([Column(key) for key in "vwxyz"], [dict(zip("vwxyz", row, strict=True)) for row in rows], width)
+    assert max(map(len, table_lines)) <= width
+    assert {word for row in rows for cell in row for word in cell.split()} <= set(" ".join(table_lines).split())
 
 
 def test_minor_columns_go_first_and_are_named_and_others_move_below() -> None:
@@ -57,14 +57,14 @@ def test_a_column_that_is_empty_in_the_first_rows_is_not_lost() -> None:
 
 def test_times_are_ages() -> None:
     times = [NOW - timedelta(minutes=5), "2026-02-20T12:00:00Z", NOW + timedelta(hours=3), "2026-02-20T12:00:00"]
-    found = lines([Column("at")], [{"at": at} for at in times], 80)
-    assert found[1:] == ["5m ago", "9d ago", "in 3h", "2026-02-20T12:00:00"]
+    table_lines = lines([Column("at")], [{"at": at} for at in times], 80)
+    assert table_lines[1:] == ["5m ago", "9d ago", "in 3h", "2026-02-20T12:00:00"]
 
 
 def test_like_rows_are_folded_and_all_names_stay() -> None:
     rows = [{"wave": 1 + n // 5, "name": f"prod/node{n}"} for n in (1, 2, 4, 5)]
-    found = lines([Column("wave"), Column("name")], rows, 80, fold="name")
-    assert found[1:] == ["1     prod/node[1-2,4]", "2     prod/node5"]
+    table_lines = lines([Column("wave"), Column("name")], rows, 80, fold="name")
+    assert table_lines[1:] == ["1     prod/node[1-2,4]", "2     prod/node5"]
 
 
 @pytest.mark.parametrize("command", ["`bdops kafka restart prod/kafka/node3`", "bdops jobs resume 1 --accept-risk X"])

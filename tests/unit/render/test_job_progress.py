@@ -24,7 +24,7 @@ def test_a_job_continues_when_its_output_is_closed() -> None:
     stream.close()
 
 
-def told(*events: dict[str, object], **options: object) -> str:
+def progress_text(*events: dict[str, object], **options: object) -> str:
     steps = tuple(Step(id=name, component="zk", name=name, acts=("restart",)) for name in ("a", "b"))
     out = io.StringIO()
     progress = JobProgress(Plan(command="x", cluster="prod", waves=(steps,), made_at="", by="me"), (), out, **options)
@@ -40,17 +40,17 @@ def test_settings_and_json_are_for_verbose() -> None:
         {"event": "said", "step": "a", "text": 'order until now: {"orders-0": [1, 2]}'},
         {"event": "restored", "object": "cluster", "key": "allocation"},
     )
-    assert told(*events) == "a: order until now: see the journal, or use -v\n"
-    assert told(*events, verbose=1).count("allocation") == 2
-    assert "orders-0" in told(*events, verbose=1)
+    assert progress_text(*events) == "a: order until now: see the journal, or use -v\n"
+    assert progress_text(*events, verbose=1).count("allocation") == 2
+    assert "orders-0" in progress_text(*events, verbose=1)
 
 
 def test_each_failure_is_printed_exactly_once() -> None:
     failed = [{"event": "step_failed", "step": step, "message": f"{step} is not back"} for step in "ab"]
     paused = {"event": "paused", "why": "a is not back"}
-    assert [told(*failed, paused).count(f"{step} is not back") for step in "ab"] == [1, 1]
-    assert [told(*failed, paused, show_reason=False).count(f"{step} is not back") for step in "ab"] == [0, 1]
-    assert [told(*failed, show_reason=False).count(f"{step} is not back") for step in "ab"] == [1, 1]
+    assert [progress_text(*failed, paused).count(f"{step} is not back") for step in "ab"] == [1, 1]
+    assert [progress_text(*failed, paused, show_reason=False).count(f"{step} is not back") for step in "ab"] == [0, 1]
+    assert [progress_text(*failed, show_reason=False).count(f"{step} is not back") for step in "ab"] == [1, 1]
 
 
 def test_a_small_overrun_is_not_reported(monkeypatch: pytest.MonkeyPatch) -> None:

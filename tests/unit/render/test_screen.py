@@ -50,8 +50,8 @@ class Person:
     logs: dict[str, Callable[[object], None]] = field(default_factory=dict)
 
     @contextmanager
-    def follow(self, server: str, of_service: bool, tell: Callable[[object], None]) -> Iterator[None]:
-        self.logs[server] = tell
+    def follow(self, server: str, of_service: bool, on_line: Callable[[object], None]) -> Iterator[None]:
+        self.logs[server] = on_line
         yield
         del self.logs[server]
 
@@ -147,10 +147,10 @@ def test_a_long_list_is_cut_and_the_filter_finds_what_is_beyond() -> None:
 
 
 @pytest.mark.parametrize(
-    ("wanted", "found"), [("", True), ("LOGS[2]", True), ("lo.s", True), ("[", True), ("!logs", False), ("x", False)]
+    ("wanted", "matches"), [("", True), ("LOGS[2]", True), ("lo.s", True), ("[", True), ("!logs", False), ("x", False)]
 )
-def test_a_filter_is_text_or_a_regular_expression(wanted: str, found: bool) -> None:
-    assert text_matcher(wanted)("logs[2] primary") is found
+def test_a_filter_is_text_or_a_regular_expression(wanted: str, matches: bool) -> None:
+    assert text_matcher(wanted)("logs[2] primary") is matches
 
 
 @pytest.mark.parametrize("name", COMPONENTS)
