@@ -112,13 +112,13 @@ def _add_file(path: Path, groups: Groups) -> None:
         raise ansible_error("a script that prints an inventory is not run", str(path), hint=_EXPORT_HINT)
     if text.startswith("$ANSIBLE_VAULT"):
         raise ansible_error("the file is encrypted by Ansible Vault", str(path), hint=_EXPORT_HINT)
-    found = None if path.suffix == ".ini" else _yaml_data(text, path)
-    if not found:
+    parsed = None if path.suffix == ".ini" else _yaml_data(text, path)
+    if not parsed:
         parse_ini(text, str(path), groups)
         return
-    if isinstance(found.get("plugin"), str):
+    if isinstance(parsed.get("plugin"), str):
         raise ansible_error("an inventory plugin is not run", str(path), hint=_EXPORT_HINT)
-    for name, body in (_from_listing(found, str(path)) if "_meta" in found else found).items():
+    for name, body in (_from_listing(parsed, str(path)) if "_meta" in parsed else parsed).items():
         _add_yaml_group(name, body, groups, str(path))
 
 
@@ -154,17 +154,17 @@ def _unwrapped(value: Any) -> Any:
 def _yaml_data(text: str, path: Path) -> dict[str, Any] | None:
     """Parse the file as YAML, or return None if it seems to be INI. A file with a YAML suffix must parse."""
     errors: list[ConfigError] = []
-    says_yaml = path.suffix in (".yaml", ".yml", ".json")
+    has_yaml_suffix = path.suffix in (".yaml", ".yml", ".json")
     try:
-        found = plain(parse_yaml(text, str(path), errors, _DIALECT))
+        parsed = plain(parse_yaml(text, str(path), errors, _DIALECT))
     except ConfigError:
-        if says_yaml:
+        if has_yaml_suffix:
             raise
         return None
-    if isinstance(found, dict):
+    if isinstance(parsed, dict):
         raise_all(errors)
-        return found
-    if says_yaml:
+        return parsed
+    if has_yaml_suffix:
         raise ansible_error("expected groups: a mapping with `all:` at the top", str(path))
     return None
 
@@ -208,10 +208,10 @@ def _add_vars_files(groups: Groups, folder: Path) -> None:
 def _vars_files(folder: Path, name: str) -> list[Path]:
     if "/" in name or name.startswith("."):
         return []
-    found = [folder / f"{name}{suffix}" for suffix in ("", ".yml", ".yaml", ".json")]
-    files = [path for path in found if path.is_file()]
-    if found[0].is_dir():
-        files += sorted(path for path in found[0].rglob("*") if path.is_file() and not path.name.startswith("."))
+    candidates = [folder / f"{name}{suffix}" for suffix in ("", ".yml", ".yaml", ".json")]
+    files = [path for path in candidates if path.is_file()]
+    if candidates[0].is_dir():
+        files += sorted(path for path in candidates[0].rglob("*") if path.is_file() and not path.name.startswith("."))
     return files
 
 
@@ -220,11 +220,11 @@ def _vars_of(file: Path) -> dict[str, Any]:
     if text.startswith("$ANSIBLE_VAULT"):
         return {f"{file.name} (a whole file)": Vaulted()}
     errors: list[ConfigError] = []
-    found = plain(parse_yaml(text, str(file), errors, _DIALECT))
+    parsed = plain(parse_yaml(text, str(file), errors, _DIALECT))
     raise_all(errors)
-    if found is not None and not isinstance(found, dict):
+    if parsed is not None and not isinstance(parsed, dict):
         raise ansible_error("expected variables: a mapping", str(file))
-    return found or {}
+    return parsed or {}
 
 
 # What a host inherits ---------------------------------------------------------------------------------------
@@ -265,19 +265,19 @@ def _groups_of(host: str, groups: Groups) -> list[str]:
             depths[name] = 1 + max((depth(parent) for parent in parents.get(name, ())), default=0)
         return depths[name]
 
-    found: set[str] = {"all"}
+    members: set[str] = {"all"}
     waiting = [name for name, group in groups.items() if host in group.hosts]
     while waiting:
         name = waiting.pop()
-        if name not in found:
-            found.add(name)
+        if name not in members:
+            members.add(name)
             waiting += parents.get(name, [])
 
     def priority(name: str) -> int:
         value = groups[name].vars.get("ansible_group_priority", 1)
         return value if isinstance(value, int) else 1
 
-    return sorted(found, key=lambda name: (depth(name), priority(name), name))
+    return sorted(members, key=lambda name: (depth(name), priority(name), name))
 
 
 def _name(host: str) -> str:

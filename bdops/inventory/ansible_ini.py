@@ -144,7 +144,7 @@ def _range(first: str, last: str, step: str | None, where: str) -> list[str]:
             raise ValueError
         if len(first) == len(last) == 1 and first in string.ascii_letters and last in string.ascii_letters:
             letters = string.ascii_letters
-            found = list(letters[letters.index(first) : letters.index(last) + 1 : stride])
+            values = list(letters[letters.index(first) : letters.index(last) + 1 : stride])
         else:
             low, high = int(first), int(last)
             if first.startswith("0") and len(first) > 1 and len(first) != len(last):
@@ -152,12 +152,12 @@ def _range(first: str, last: str, step: str | None, where: str) -> list[str]:
             if (high - low) // stride >= MAX_HOSTS:
                 raise ansible_error(f"the range stands for more than {MAX_HOSTS} hosts", where)
             width = len(first) if first.startswith("0") else 0
-            found = [str(number).zfill(width) for number in range(low, high + 1, stride)]
+            values = [str(number).zfill(width) for number in range(low, high + 1, stride)]
     except ValueError:
         raise ansible_error("not a range: expected [1:20], [01:20], [a:f] or [1:20:2]", where) from None
-    if not found:
+    if not values:
         raise ansible_error("the range is empty: it must end where it begins or after", where)
-    return found
+    return values
 
 
 def ansible_error(message: str, where: str, hint: str | None = None) -> ConfigError:

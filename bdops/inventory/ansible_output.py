@@ -92,14 +92,14 @@ def with_settings(component: Mapping[str, Any], by_host: Mapping[str, Mapping[st
 
 def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tuple[str, str]]]:
     """Return the components that group names identify, and the groups that only resemble a component."""
-    found: dict[str, Any] = {}
+    proposed: dict[str, Any] = {}
     taken: set[str] = set()
     names = {component: (component, *settings(component).other_names) for component in COMPONENTS}
     for component in COMPONENTS:
         for role in settings(component).roles:
             spellings = (*role.other_names, *(f"{name}_{role.name}" for name in names[component]))
             for group in _called(groups, spellings):
-                found.setdefault(component, {"roles": {}})["roles"].setdefault(role.name, {"hosts": f"@{group}"})
+                proposed.setdefault(component, {"roles": {}})["roles"].setdefault(role.name, {"hosts": f"@{group}"})
                 taken.add(group)
     for component in COMPONENTS:
         # With separate processes per role, a name such as `hadoop` does not identify the role.
@@ -107,7 +107,7 @@ def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tupl
         for group in _called(groups, (*whole, *(f"{name}_server" for name in whole))):
             taken.add(group)
             # If there are role groups too, this one is usually their parent.
-            found.setdefault(component, {"hosts": f"@{group}"})
+            proposed.setdefault(component, {"hosts": f"@{group}"})
     doubtful = [
         (component, group)
         for group in groups
@@ -115,7 +115,7 @@ def propose_components(groups: Sequence[str]) -> tuple[dict[str, Any], list[tupl
         for component in COMPONENTS
         if any(f"{group.lower()}_".startswith((f"{name}_", f"{name}-")) for name in names[component])
     ]
-    return found, doubtful
+    return proposed, doubtful
 
 
 def _called(groups: Sequence[str], words: Sequence[str]) -> list[str]:

@@ -75,7 +75,7 @@ def _without_references(value: Any) -> Any:
     if isinstance(value, list):
         return [_without_references(inner) for inner in value]
     if isinstance(value, str):
-        return _TEMPLATE.sub(lambda found: found[0] if _LITERAL.search(found[0]) else "***", value)
+        return _TEMPLATE.sub(lambda match: match[0] if _LITERAL.search(match[0]) else "***", value)
     return value
 
 

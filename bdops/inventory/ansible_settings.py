@@ -57,22 +57,22 @@ class HostVariables:
 
     def rack(self) -> str | None:
         """Return the host's rack."""
-        found = self._first(_RACK)
-        return None if found is None else str(found)
+        rack = self._first(_RACK)
+        return None if rack is None else str(rack)
 
     def settings(self, component: str) -> dict[str, Any]:
         """Return the settings of the host's server of this component."""
-        found: dict[str, Any] = {}
+        extra: dict[str, Any] = {}
         for table in (_IDS, _PORTS):
             field, names = table.get(component, ("", ()))
             if (number := self._first(names, r"\d{1,10}")) is not None:
-                found[field] = int(number)
+                extra[field] = int(number)
         has_tls = is_true(self._first(_TLS.get(component, ())))
         if has_tls:
             self._note(f"{component} uses TLS; set its CA and port, which are not imported")
         if component == "kafka":
-            return found | self._kafka_security(has_tls=has_tls)
-        return found | ({"tls": {}} if has_tls else {})
+            return extra | self._kafka_security(has_tls=has_tls)
+        return extra | ({"tls": {}} if has_tls else {})
 
     def note_unused(self) -> None:
         """Name the variables that concern racks, IDs or security and were not imported."""

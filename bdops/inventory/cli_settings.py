@@ -13,13 +13,13 @@ from bdops.registry import COMPONENTS
 
 def parse_cli_settings(words: Iterable[str]) -> dict[str, dict[str, Any]]:
     """Return nested settings by component. Values are YAML. Raises UsageError for anything but KEY=VALUE."""
-    found: dict[str, dict[str, Any]] = {}
+    by_component: dict[str, dict[str, Any]] = {}
     for word in words:
         path, there, value = word.partition("=")
         component, *keys = path.split(".")
         if not there or component not in COMPONENTS or not all(keys) or not keys:
             raise UsageError(f"--setting {word}: expected COMPONENT.KEY=VALUE", hint="kafka.security.protocol=SSL")
-        section = found.setdefault(component, {})
+        section = by_component.setdefault(component, {})
         for key in keys[:-1]:
             section = section.setdefault(key, {})
             if not isinstance(section, dict):
@@ -28,4 +28,4 @@ def parse_cli_settings(words: Iterable[str]) -> dict[str, dict[str, Any]]:
             section[keys[-1]] = yaml.safe_load(value)
         except (yaml.YAMLError, RecursionError, ValueError):
             section[keys[-1]] = value
-    return found
+    return by_component

@@ -54,12 +54,12 @@ class ComponentResolver:
             played = [role for role in self._roles if host.name in places.get(role, ())]
             for process, roles in self._processes(played):
                 of_roles = [role_levels[role] for role in roles if role in role_levels]
-                mine = [
+                nearest_levels = [
                     *nearest.get((host.name, None), ()),
                     *(nearest.get((host.name, process), ()) if process else ()),
                 ]
-                self._refuse_ambiguous(of_roles, mine)
-                instance = self._instance(host, process, roles, [own, *of_roles], mine, origins)
+                self._refuse_ambiguous(of_roles, nearest_levels)
+                instance = self._instance(host, process, roles, [own, *of_roles], nearest_levels, origins)
                 if instance:
                     instances.append(instance)
         cluster = cluster_level(self._scope)
@@ -84,13 +84,13 @@ class ComponentResolver:
 
     def _nearest_levels(self, places: Mapping[str, frozenset[str]]) -> dict[tuple[str, str | None], list[Level]]:
         """Return the per-host levels, by host and process. A process of None means all processes of the host."""
-        found: dict[tuple[str, str | None], list[Level]] = {}
+        by_host: dict[tuple[str, str | None], list[Level]] = {}
         if isinstance(self._doc.hosts, Mapping):
             for key, section in self._doc.hosts.items():
                 path = (*self._path, "hosts", key)
                 level = self._level(f"hosts {key}", path, section)
                 for host in sorted(self._scope.expand((key,), path)):
-                    found.setdefault((host, None), []).append(level)
+                    by_host.setdefault((host, None), []).append(level)
         anywhere = frozenset().union(*places.values())
         for key, part in self._doc.instances.items():
             path = (*self._path, "instances", key)
@@ -101,14 +101,14 @@ class ComponentResolver:
             known = places.get(process, frozenset()) if process else anywhere
             for host in sorted(self._scope.expand((expression,), path)):
                 if host in known:
-                    found.setdefault((host, process or None), []).append(level)
+                    by_host.setdefault((host, process or None), []).append(level)
                 else:
                     self._problems.add_consequence(
                         path,
                         f"{self._component} does not run {f'its {process} ' if process else ''}on {host}",
                         hint=f"it runs on {format_list(sorted(known), 10) or 'no host'}",
                     )
-        return found
+        return by_host
 
     def _is_process(self, process: str, expression: str, path: Path) -> bool:
         if self._settings.shared_process:
@@ -127,23 +127,23 @@ class ComponentResolver:
         process: str | None,
         roles: list[str],
         levels: list[Level],
-        mine: list[Level],
+        nearest_levels: list[Level],
         origins: Origins,
     ) -> Instance | None:
         """Build one instance, and add its layers to `origins`. Return None if its settings are invalid."""
         name = f"{self._name}/{host.name}" + (f"/{process}" if process else "")
-        settings = self._merged_settings([self._roles[role] for role in roles], [*levels, *mine], name)
+        settings = self._merged_settings([self._roles[role] for role in roles], [*levels, *nearest_levels], name)
         if settings is None:
             return None
         words = {"host": host.name, "address": host.address, "process": process or self._component}
         fill = filler(self._scope, {**words, "component": self._component, "cluster": self._scope.name})
-        everything = [cluster_level(self._scope), *levels, host_level(self._scope, host), *mine]
+        everything = [cluster_level(self._scope), *levels, host_level(self._scope, host), *nearest_levels]
         of_host = origins.hosts[f"{self._scope.name}/{host.name}"]
         layers = {
             "settings": (
                 self._defaults,
                 *(Layer(f"default of role {role}", self._roles[role].defaults) for role in roles),
-                *(level.settings_layer() for level in (*levels, *mine)),
+                *(level.settings_layer() for level in (*levels, *nearest_levels)),
             ),
             "service": tuple(level.service_layer(fill) for level in everything),
             "vars": tuple(level.vars_layer() for level in everything),
@@ -173,13 +173,13 @@ class ComponentResolver:
             self._merged[key] = self._reader.merged(values, levels[-1].path, owner, self._problems)
         return self._merged[key]
 
-    def _refuse_ambiguous(self, of_roles: Sequence[Level], mine: Sequence[Level]) -> None:
+    def _refuse_ambiguous(self, of_roles: Sequence[Level], nearest_levels: Sequence[Level]) -> None:
         """Report two roles of one process that set different values, because neither takes precedence."""
         values: dict[str, Level] = {}
         for level in of_roles:
             for key, value in level.settings.items():
                 other = values.setdefault(key, level)
-                if other.settings[key] != value and not any(key in each.settings for each in mine):
+                if other.settings[key] != value and not any(key in each.settings for each in nearest_levels):
                     self._problems.add(
                         (*level.path, key),
                         f"{other.name} sets another value, and one process has both roles",

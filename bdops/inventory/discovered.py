@@ -133,17 +133,17 @@ def discover_from_seed(named: SeedAddress, given: SECTION, *, timeout_s: float) 
 
 def entrance_of(name: str) -> Discoverer:
     """Return a component's discoverer. Raises UsageError if it has none."""
-    found: Discoverer | None = component(name).discoverer
-    if found is None:
+    discoverer: Discoverer | None = component(name).discoverer
+    if discoverer is None:
         raise UsageError(f"{COMPONENTS[name]} does not support discovery: write its inventory by hand")
-    return found
+    return discoverer
 
 
-def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[str, SECTION]) -> str:
+def inventory_text(cluster: str, discoveries: Mapping[str, Discovery], given: Mapping[str, SECTION]) -> str:
     """Render the inventory: all hosts, and each component's roles, shared settings and per-server settings."""
-    found = {name: _separate_hosts(name, discovery) for name, discovery in found.items()}
-    names = _host_names({s.address for discovery in found.values() for s in discovery.servers})
-    racks = {names[s.address]: s.rack for discovery in found.values() for s in discovery.servers if s.rack}
+    discoveries = {name: _separate_hosts(name, discovery) for name, discovery in discoveries.items()}
+    names = _host_names({s.address for discovery in discoveries.values() for s in discovery.servers})
+    racks = {names[s.address]: s.rack for discovery in discoveries.values() for s in discovery.servers if s.rack}
     hosts = {
         name: {
             **({"rack": racks[name]} if name in racks else {}),
@@ -159,21 +159,21 @@ def inventory_text(cluster: str, found: Mapping[str, Discovery], given: Mapping[
             names,
             given.get(name, {}),
         )
-        for name, discovery in found.items()
+        for name, discovery in discoveries.items()
     }
     body = {"version": 1, "clusters": {cluster: {"hosts": _folded(hosts), "components": components}}}
-    notes = "".join(f"# {note}\n" for discovery in found.values() for note in discovery.notes)
+    notes = "".join(f"# {note}\n" for discovery in discoveries.values() for note in discovery.notes)
     return HEAD + notes + yaml.safe_dump(body, sort_keys=False, default_flow_style=None, width=120, allow_unicode=True)
 
 
-def _separate_hosts(name: str, found: Discovery) -> Discovery:
+def _separate_hosts(name: str, discovery: Discovery) -> Discovery:
     """Give a second server of one kind on es1 the address `es1 2`, because an inventory host runs only one."""
     shared, seen, servers = settings(name).shared_process, Counter[tuple[str, str]](), []
-    for server in found.servers:
+    for server in discovery.servers:
         kind = (server.address, "" if shared else server.roles[0])
         seen[kind] += 1
         servers.append(replace(server, address=f"{server.address} {seen[kind]}") if seen[kind] > 1 else server)
-    return replace(found, servers=servers)
+    return replace(discovery, servers=servers)
 
 
 def _host_names(places: set[str]) -> dict[str, str]:
@@ -181,10 +181,10 @@ def _host_names(places: set[str]) -> dict[str, str]:
     addresses = {place.partition(" ")[0] for place in places}
     first = {a: a if is_ip(a) else a.partition(".")[0] for a in addresses}
     several = {f for f in first.values() if sum(1 for other in first.values() if other == f) > 1}
-    found = {a: a if f in several else f for a, f in first.items()}
-    found = {a: f"host-{name.replace(':', '-')}" if ":" in name else name for a, name in found.items()}
-    found |= {p: f"{found[p.partition(' ')[0]]}_{p.partition(' ')[2]}" for p in places if " " in p}
-    return dict(sorted(found.items(), key=lambda item: (not is_ip(item[0]), _order(item[0]), item[1])))
+    host_names = {a: a if f in several else f for a, f in first.items()}
+    host_names = {a: f"host-{name.replace(':', '-')}" if ":" in name else name for a, name in host_names.items()}
+    host_names |= {p: f"{host_names[p.partition(' ')[0]]}_{p.partition(' ')[2]}" for p in places if " " in p}
+    return dict(sorted(host_names.items(), key=lambda item: (not is_ip(item[0]), _order(item[0]), item[1])))
 
 
 def _order(address: str) -> int:
@@ -207,14 +207,14 @@ def _range(names: Sequence[str]) -> str:
     return names[0] if len(names) == 1 else fold(names)
 
 
-def _component(name: str, found: Discovery, names: Mapping[str, str], given: SECTION) -> SECTION:
+def _component(name: str, discovery: Discovery, names: Mapping[str, str], given: SECTION) -> SECTION:
     roles: dict[str, list[str]] = {}
-    for server in found.servers:
+    for server in discovery.servers:
         for role in server.roles:
             roles.setdefault(role, []).append(names[server.address])
-    own = {_instance(name, s, names): dict(s.settings) for s in found.servers}
+    own = {_instance(name, s, names): dict(s.settings) for s in discovery.servers}
     by_role = {
-        role: {"hosts": _range(hosts), **_common([s.settings for s in found.servers if role in s.roles])}
+        role: {"hosts": _range(hosts), **_common([s.settings for s in discovery.servers if role in s.roles])}
         for role, hosts in roles.items()
     }
     if settings(name).shared_process:
@@ -223,12 +223,12 @@ def _component(name: str, found: Discovery, names: Mapping[str, str], given: SEC
         by_role = {role: {"hosts": _range(hosts)} for role, hosts in roles.items()}
     else:
         shared = {}
-    for server in found.servers:
-        mine = own[_instance(name, server, names)]
+    for server in discovery.servers:
+        own_settings = own[_instance(name, server, names)]
         for key in shared if shared else by_role[server.roles[0]]:
-            mine.pop(key, None)
-    left = {instance: mine for instance, mine in own.items() if mine}
-    return {**found.settings, **given, **shared, "roles": by_role, **({"instances": left} if left else {})}
+            own_settings.pop(key, None)
+    left = {instance: own_settings for instance, own_settings in own.items() if own_settings}
+    return {**discovery.settings, **given, **shared, "roles": by_role, **({"instances": left} if left else {})}
 
 
 def _instance(component_name: str, server: DiscoveredServer, names: Mapping[str, str]) -> str:

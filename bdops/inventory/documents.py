@@ -49,21 +49,21 @@ class Amount:
 
 def amount(value: object) -> Amount | None:
     """Parse a number, percentage (`80%`), duration (`10m`) or size (`5GB`). Raises ValueError."""
-    found: Amount | None = None
+    parsed_amount: Amount | None = None
     if value is None or isinstance(value, Amount):
         return value
     if isinstance(value, int | float) and not isinstance(value, bool):
-        found = Amount(float(value))
+        parsed_amount = Amount(float(value))
     elif isinstance(value, str):
         for parse, unit in _AMOUNTS:
             try:
-                found = Amount(float(parse(value)), unit)
+                parsed_amount = Amount(float(parse(value)), unit)
                 break
             except (ValueError, OverflowError):
                 continue
-    if found is None or not math.isfinite(found.value):
+    if parsed_amount is None or not math.isfinite(parsed_amount.value):
         raise ValueError("expected a number, a percentage (80%), a duration (10m) or a size (5GB)")
-    return found
+    return parsed_amount
 
 
 _AMOUNTS: tuple[tuple[Callable[[str], float], str], ...] = (
@@ -76,12 +76,12 @@ def parse_timestamp(value: object) -> datetime:
     if isinstance(value, str):
         for parse in (date.fromisoformat, datetime.fromisoformat):
             try:
-                found = parse(value)
+                parsed = parse(value)
             except ValueError:
                 continue
-            if not isinstance(found, datetime):
-                return datetime(found.year, found.month, found.day, tzinfo=UTC)
-            return found.replace(tzinfo=UTC) if found.tzinfo is None else found
+            if not isinstance(parsed, datetime):
+                return datetime(parsed.year, parsed.month, parsed.day, tzinfo=UTC)
+            return parsed.replace(tzinfo=UTC) if parsed.tzinfo is None else parsed
     raise ValueError("expected a date such as 2026-12-01, or a moment such as 2026-12-01T18:00Z")
 
 

@@ -90,8 +90,8 @@ def set_fields(section: BaseModel, only: Sequence[str] | None = None) -> dict[st
     given = section.model_fields_set if only is None else section.model_fields_set.intersection(only)
     if not given:
         return {}
-    found = {name: getattr(section, name) for name in type(section).model_fields if name in given}
-    return {name: value for name, value in found.items() if value is not None}
+    values = {name: getattr(section, name) for name in type(section).model_fields if name in given}
+    return {name: value for name, value in values.items() if value is not None}
 
 
 def default_values(value: Any) -> dict[str, Any]:

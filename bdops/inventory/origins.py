@@ -79,13 +79,13 @@ class Origins:
 
     def keys(self, target: str) -> list[str]:
         """Return every key of a target that is set or has a default."""
-        found: dict[str, None] = {}
+        all_keys: dict[str, None] = {}
         for section, layers in self.sections(target).items():
             prefix = "" if section in ("settings", "host") else f"{section}."
             for layer in layers:
                 for key in _leaves(layer.values):
-                    found[prefix + key] = None
-        return list(found)
+                    all_keys[prefix + key] = None
+        return list(all_keys)
 
     def split(self, words: str) -> tuple[str, str | None]:
         """Split `prod/kafka/node4.port` or `prod/kafka/node4 port` into target and key. The key may be None."""

@@ -60,7 +60,7 @@ class Problems:
     def any_below(self, path: Sequence[Key]) -> bool:
         """Return whether there is an error at or below `path`."""
         length = len(path)
-        return any(found[:length] == tuple(path) for found in self._found)
+        return any(error_path[:length] == tuple(path) for error_path in self._found)
 
     def errors(self) -> list[ConfigError]:
         """Return all errors in file order."""

@@ -212,10 +212,10 @@ def explain_report(origins: Origins, words: str) -> Report:
     if key is None:
         if not origins.sections(target):
             origins.explain(target, "")  # This raises, with a spelling suggestion.
-        found = [origins.explain(target, each) for each in origins.keys(target)]
-        if not found:
+        explanations = [origins.explain(target, each) for each in origins.keys(target)]
+        if not explanations:
             raise UsageError(f"{target} has no values of its own", hint="name one of its hosts or instances")
-        rows = [{"key": each.key, **_assignment_data(each.said, each.key)} for each in found]
+        rows = [{"key": each.key, **_assignment_data(each.said, each.key)} for each in explanations]
         columns = (Column("key"), Column("value"), Column("where"), Column("level"))
         return Report(facts={"_target": target}, tables=(Table(name="values", columns=columns, rows=rows),))
     explanation = origins.explain(target, key)

@@ -122,7 +122,9 @@ def _hosts(
             at_config = (*(at if section.ssh.config else path[:-1]), "ssh", "config")
             values = set_fields(section, ("address", "rack", "update_domain", "work_dir", "groups"))
             values |= {key: getattr(host, key) for key in ("address", "work_dir") if key in values}
-            said_of_all = {key: _host_work_dir(value, name) for key, value in set_fields(doc, _HOST_SETTINGS).items()}
+            cluster_values = {
+                key: _host_work_dir(value, name) for key, value in set_fields(doc, _HOST_SETTINGS).items()
+            }
             origins.hosts[f"{cluster}/{name}"] = {
                 "host": (
                     Layer("default", {"address": name, "work_dir": WORK_DIR}),
@@ -131,7 +133,7 @@ def _hosts(
                         {k: v for k, v in configured.items() if k == "address"},
                         at_config,
                     ),
-                    Layer(f"cluster {cluster}", said_of_all, path[:-1]),
+                    Layer(f"cluster {cluster}", cluster_values, path[:-1]),
                     Layer(f"host {key}", values, at),
                 ),
                 "ssh": (
@@ -259,23 +261,23 @@ def port_clashes(
                     pair = sorted(
                         [(instance, port_name), taken[key]], key=lambda p: not origins.origin(p[0].name, p[1])
                     )
-                    (one, one_name), (other, other_name) = pair
+                    (first, one_name), (other, other_name) = pair
                     origin = origins.origin(other.name, other_name)
                     where = f"in {origin}" if origin else "by default"
                     message = (
-                        f"{one.name} ({one_name}) and {other.name} ({other_name}, {where}) "
+                        f"{first.name} ({one_name}) and {other.name} ({other_name}, {where}) "
                         f"are both on port {port} of {key[0]}"
                     )
-                    clashes.append((one, one_name, message))
+                    clashes.append((first, one_name, message))
     return clashes
 
 
-def _one_process(one: Instance, other: Instance, settings: Mapping[str, ComponentSettings]) -> bool:
+def _one_process(first: Instance, other: Instance, settings: Mapping[str, ComponentSettings]) -> bool:
     """Return whether two clusters may share this process, as federated nameservices share a DataNode."""
-    if one.component != other.component or one.cluster == other.cluster or one.roles != other.roles:
+    if first.component != other.component or first.cluster == other.cluster or first.roles != other.roles:
         return False
-    many = {role.name for role in settings[one.component].roles if role.many_clusters}
-    return one.roles <= many
+    many = {role.name for role in settings[first.component].roles if role.many_clusters}
+    return first.roles <= many
 
 
 def with_neighbours(clusters: Iterable[Cluster], settings: Mapping[str, ComponentSettings]) -> tuple[Cluster, ...]:
@@ -284,7 +286,9 @@ def with_neighbours(clusters: Iterable[Cluster], settings: Mapping[str, Componen
     places = _shared_processes([d for cluster in clusters for d in cluster.deployments], settings)
 
     def beside(deployment: Deployment) -> tuple[Deployment, ...]:
-        others = {name: d for found in places.get(deployment.name, ()) if len(found) > 1 for name, d in found.items()}
+        others = {
+            name: d for sharers in places.get(deployment.name, ()) if len(sharers) > 1 for name, d in sharers.items()
+        }
         return tuple(d for name, d in sorted(others.items()) if name != deployment.name)
 
     return tuple(

@@ -43,14 +43,14 @@ def combine(terms: Sequence[Term], universe: Sequence[T], match: Callable[[str],
     """Return the items that the terms select, in the order of `universe`. No terms select everything."""
     matches = {term.body: frozenset(match(term.body)) for term in terms}
     added = [matches[term.body] for term in terms if term.op == "+"]
-    found = set(frozenset().union(*added) if added else universe)
+    selected = set(frozenset().union(*added) if added else universe)
     for term in terms:
         if term.op == "&":
-            found &= matches[term.body]
+            selected &= matches[term.body]
     for term in terms:
         if term.op == "!":
-            found -= matches[term.body]
-    return tuple(item for item in universe if item in found)
+            selected -= matches[term.body]
+    return tuple(item for item in universe if item in selected)
 
 
 def is_glob(text: str) -> bool:
@@ -91,10 +91,10 @@ def hosts_matching(expression: str, hosts: Sequence[Host]) -> tuple[str, ...]:
         if body.startswith("rack:"):
             return _hosts_with(body[5:], "rack", {host.name: (host.rack,) if host.rack else () for host in hosts})
         if is_glob(body):
-            found = names_matching(body, names)
-            if not found:
+            matches = names_matching(body, names)
+            if not matches:
                 raise UnknownHost(body, "host", names)
-            return found
+            return matches
         wanted, known = expand(body), frozenset(names)
         for name in wanted:
             if name not in known:

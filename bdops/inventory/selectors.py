@@ -85,7 +85,7 @@ def narrow(
 
     Raises UsageError like `select`, and if the inventory does not have the component.
     """
-    mine = [
+    deployments = [
         deployment
         for each in inventory.clusters
         if cluster in (None, each.name)
@@ -93,19 +93,19 @@ def narrow(
         if component in (None, deployment.component)
     ]
     chosen = {instance.name for instance in select(inventory, selector, cluster=cluster)}
-    if component and not mine:
+    if component and not deployments:
         of = f"cluster {cluster}" if cluster else inventory.source
         raise UsageError(f"there is no {component} in {of}", hint="see what there is: bdops inventory show")
-    found = []
-    for deployment in mine:
+    selections = []
+    for deployment in deployments:
         names = tuple(instance.name for instance in deployment.instances if instance.name in chosen)
         if names or not selector:
-            found.append(Selection(deployment, names))
-    if component and not found:
+            selections.append(Selection(deployment, names))
+    if component and not selections:
         raise UsageError(
             f"{selector!r} names no instance of {component}", hint=f"it names {', '.join(fold_instances(chosen))}"
         )
-    return tuple(found)
+    return tuple(selections)
 
 
 def fold_instances(names: Iterable[str]) -> list[str]:
@@ -145,14 +145,14 @@ def _combined(selector: str | None, universe: Sequence[T], match: Callable[[str]
     if not selector or not selector.strip(" ,\t\r\n"):
         return tuple(universe)
     try:
-        found = combine(parse_terms(selector), universe, match)
+        selected = combine(parse_terms(selector), universe, match)
     except BadRange as e:
         raise UsageError(f"the selector {_short(selector)}: {e}", hint=_FORMS) from None
-    if not found:
+    if not selected:
         raise UsageError(
             f"the selector {_short(selector)} leaves nothing: each of its words matches something, all together do not"
         )
-    return found
+    return selected
 
 
 _FORMS = "a selector is like prod/kafka/node[2-4], rack:r1, @role, !x, &y"
@@ -170,7 +170,7 @@ def _matching(word: str, rows: Sequence[_Row]) -> list[_Row]:
     if not meanings:
         raise UsageError(f"{_short(word)} matches nothing in the inventory", hint=_spelling(word, rows))
     # A pattern may match in several ways. That is an error only if they select different instances.
-    sets = {frozenset(_identity(row) for row in found if row.instance) for found in meanings.values()}
+    sets = {frozenset(_identity(row) for row in matches if row.instance) for matches in meanings.values()}
     if len(sets) > 1 and not all(is_glob(part) for part in parts):
         return _unambiguous(word, meanings)
     return max(meanings.values(), key=len)
@@ -220,14 +220,14 @@ def _labelled(
     word: str, what: str, pattern: str, rows: Sequence[_Row], labels: Callable[[_Row], Collection[str]]
 ) -> list[_Row]:
     test = _part(pattern)
-    found = [row for row in rows if any(test(label) for label in labels(row))]
-    if not found:
+    matches = [row for row in rows if any(test(label) for label in labels(row))]
+    if not matches:
         known = sorted({label for row in rows for label in labels(row)})
         prefix = word[: len(word) - len(pattern)]
         guess = closest_match(pattern, known)
         names = format_list((prefix + name for name in known), 12) or "there is none"
         raise UsageError(f"no {what} is called {_short(pattern)}", hint=guess or f"known: {names}")
-    return found
+    return matches
 
 
 def _spelling(word: str, rows: Sequence[_Row]) -> str:

@@ -39,8 +39,8 @@ _EXPECTED = {
 def checked_file(root: Any, problems: Problems) -> FileDoc | None:
     """Validate a document, reporting and dropping invalid parts. Return None if nothing usable remains."""
     if not isinstance(root, dict):
-        found = "nothing: the file is empty" if root is None else _kind(root)
-        problems.add((), f"expected a mapping with version and clusters, found {found}", hint=_STARTER)
+        actual = "nothing: the file is empty" if root is None else _kind(root)
+        problems.add((), f"expected a mapping with version and clusters, found {actual}", hint=_STARTER)
         return None
     data = plain(root)
     version = data.get("version")
@@ -344,8 +344,8 @@ def _hints(kind: type) -> dict[str, Any]:
 
 
 def _dataclass_in(kind: Any) -> type | None:
-    found = [m for m in _members(kind) if isinstance(m, type) and dataclasses.is_dataclass(m)]
-    return found[0] if found else None
+    candidates = [m for m in _members(kind) if isinstance(m, type) and dataclasses.is_dataclass(m)]
+    return candidates[0] if candidates else None
 
 
 def _fields(kind: Any) -> set[str]:

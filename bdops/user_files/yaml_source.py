@@ -142,7 +142,7 @@ class _Builder:
         return items
 
     def _map(self, start: Any, depth: int) -> YamlMap:
-        found = YamlMap(self._origin(start))
+        mapping = YamlMap(self._origin(start))
         merged: list[YamlMap] = []
         while not isinstance(event := next(self._events), yaml.MappingEndEvent):
             if not isinstance(event, yaml.ScalarEvent):
@@ -153,24 +153,24 @@ class _Builder:
             self._path.pop()
             if key == "<<" and event.implicit[0]:
                 merged += self._merge_sources(value, event)
-            elif key in found:
+            elif key in mapping:
                 path = path_text([*self._path, key])
                 self._problems.append(
                     _error(
-                        f"{path}: the key is there twice; it was first given in line {found.lines[key]}",
+                        f"{path}: the key is there twice; it was first given in line {mapping.lines[key]}",
                         f"{self._file}:{line}",
                         hint="keep one of them",
                     )
                 )
             else:
-                found[key] = value
-                found.lines[key] = line
+                mapping[key] = value
+                mapping.lines[key] = line
         for source in merged:
             for key, value in source.items():
-                if key not in found:
-                    found[key] = value
-                    found.lines[key] = source.lines[key]
-        return found
+                if key not in mapping:
+                    mapping[key] = value
+                    mapping.lines[key] = source.lines[key]
+        return mapping
 
     def _merge_sources(self, value: Any, event: Any) -> list[YamlMap]:
         sources = value if isinstance(value, YamlList) else [value]

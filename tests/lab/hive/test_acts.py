@@ -72,8 +72,8 @@ def test_a_client_that_has_just_read_zookeeper_is_still_served(optional_lab: Lab
         with Server(hive.instance(lab, SERVER, "node3"), timeout_s=120) as late:
             assert late.execute("SELECT 1").rows == ((1,),)
     finally:
-        said = restart.communicate(timeout=600)
-    assert restart.returncode == 0, said
+        output = restart.communicate(timeout=600)
+    assert restart.returncode == 0, output
 
 
 @contextmanager
@@ -172,11 +172,11 @@ def test_a_slow_metastore_gets_its_whole_time_if_no_other_answers(optional_lab: 
 
 @pytest.mark.thorough
 def test_a_statement_without_an_answer_points_to_the_check(optional_lab: Lab) -> None:
-    with Server(hive.instance(optional_lab, SERVER, "node4"), timeout_s=15) as one:
+    with Server(hive.instance(optional_lab, SERVER, "node4"), timeout_s=15) as lab:
         optional_lab.pause(SERVER, "node4")
         try:
             with pytest.raises(BdopsError) as failed:
-                one.execute("SHOW DATABASES")
+                lab.execute("SHOW DATABASES")
         finally:
             optional_lab.resume(SERVER, "node4")
     assert "bdops hive check" in (failed.value.hint or "")

@@ -149,9 +149,9 @@ def test_no_broadcast_is_advised_by_a_guess(real: Hive, owner: Owner) -> None:
     text = "SELECT o.id, o.code, u.name FROM orders o JOIN {} u ON o.user_id = u.user_id"
 
     def rules(table: str, settings: dict[str, str]) -> set[str]:
-        found = analyze(real, Statement(name="q", text=text.format(table), database="shop", settings=settings))
-        assert found
-        return {tip.problem.rule for tip in found.suggestions}
+        analysis = analyze(real, Statement(name="q", text=text.format(table), database="shop", settings=settings))
+        assert analysis
+        return {tip.problem.rule for tip in analysis.suggestions}
 
     off = {"hive.auto.convert.join": "false", "hive.auto.convert.join.noconditionaltask.size": "100000000"}
     assert ["SWITCHED_OFF" in rules(table, off) for table in ("users", "uncounted")] == [True, False]
@@ -195,8 +195,8 @@ def test_fewer_partitions_are_fewer_files_and_bytes(real: Hive, owner: Owner) ->
     text, folder = BAD["MANY_PARTITIONS"], servers.warehouse(owner.lab) / "external" / "crowd.db" / "t1"
     problem = problem_of(real, "MANY_PARTITIONS", text)
     files = owner.files_of_ten_rows(1068)
-    for one in (folder, folder.with_name("t1_new")):
-        owner.undo.callback(shutil.rmtree, one, ignore_errors=True)
+    for item in (folder, folder.with_name("t1_new")):
+        owner.undo.callback(shutil.rmtree, item, ignore_errors=True)
     owner.undo.callback(owner.run, "DROP TABLE IF EXISTS crowd.t1_new")
     for name in real.table("crowd.t1", ()).partitions:
         (folder / name).mkdir(parents=True, exist_ok=True)
@@ -259,28 +259,28 @@ def test_keys_are_counted_despite_a_function_that_may_not_run(optional_bdops: Bd
     assert "SKEWED_KEY" in done.stdout, done.stdout + done.stderr
 
 
-@pytest.mark.parametrize(("key", "is_told"), [("abs(a.id)", True), ("a.id", False)])
-def test_an_uncounted_key_is_reported(real: Hive, key: str, is_told: bool) -> None:
+@pytest.mark.parametrize(("key", "is_reported"), [("abs(a.id)", True), ("a.id", False)])
+def test_an_uncounted_key_is_reported(real: Hive, key: str, is_reported: bool) -> None:
     text = f"SELECT max(a.code), max(a.country), max(b.code) FROM orders a LEFT JOIN events b ON {key} = b.id"
     notes = advised(real, text).notes
-    assert any("join_key_not_counted" in note for note in notes) == is_told, notes
-    assert any("counted in shop.orders" in note for note in notes) != is_told, notes
+    assert any("join_key_not_counted" in note for note in notes) == is_reported, notes
+    assert any("counted in shop.orders" in note for note in notes) != is_reported, notes
 
 
 def test_prove_prints_the_counters_of_both_forms(optional_bdops: Bdops) -> None:
     done = optional_bdops("hive", "advise", BAD["OR_OVER_PARTITIONS"], "--database", "shop", "--prove", timeout_s=400)
     print(done.stdout)
     assert done.returncode == 0, done.stderr
-    for said in ("UNION ALL", "proved on all", "results equal", "rows: 300,000 ->", "tasks:", "time:"):
-        assert said in done.stdout
+    for text in ("UNION ALL", "proved on all", "results equal", "rows: 300,000 ->", "tasks:", "time:"):
+        assert text in done.stdout
 
 
 def test_a_file_of_queries_gives_json_and_an_exit_code(optional_bdops: Bdops, tmp_path: Path) -> None:
     lines = ("USE shop", GOOD[0], BAD["HIDDEN_FILTER"], MORE_BAD["SORT_OF_ALL"])
     (file := tmp_path / "nightly.sql").write_text(";\n".join(lines))
     done = optional_bdops("hive", "advise", "--file", str(file), "-o", "json", "--detailed-exitcode")
-    found = [(row["query"], row["rule"], row["proof"]) for row in done.json["data"]["findings"]]
-    assert found == [("nightly.sql:3", "HIDDEN_FILTER", None), ("nightly.sql:4", "SORT_OF_ALL", None)]
+    rows = [(row["query"], row["rule"], row["proof"]) for row in done.json["data"]["findings"]]
+    assert rows == [("nightly.sql:3", "HIDDEN_FILTER", None), ("nightly.sql:4", "SORT_OF_ALL", None)]
     assert (done.returncode, len(done.json["data"]["queries"])) == (6, 3)
 
 

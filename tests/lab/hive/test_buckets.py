@@ -44,8 +44,8 @@ def test_files_with_the_hive_2_hash_fit_only_a_table_that_declares_it(optional_b
 def test_deletes_are_warned_of_before_and_after(optional_bdops: Bdops, owner: Owner) -> None:
     create(owner, "lowered", FULL)
     owner.run(f"INSERT INTO lowered {ROWS}", "ALTER TABLE lowered CLUSTERED BY (id) INTO 2 BUCKETS")
-    said = noted(optional_bdops, "lowered", "--files")
-    assert ("Run no UPDATE" in said, "--minor" in said) == (True, False)
+    output = noted(optional_bdops, "lowered", "--files")
+    assert ("Run no UPDATE" in output, "--minor" in output) == (True, False)
     owner.run("DELETE FROM lowered WHERE id < 9")
     assert "`bdops hive compact shop.lowered --minor`" in noted(optional_bdops, "lowered")
     compact = ("hive", "compact", "shop.lowered", "--minor", "--yes", "--timeout", "30s")
@@ -90,8 +90,8 @@ def test_an_older_partition_has_no_empty_buckets(optional_bdops: Bdops, owner: O
         f"INSERT INTO parted PARTITION (d='a') {ROWS}",
         "ALTER TABLE parted CLUSTERED BY (id) INTO 4 BUCKETS",
     )
-    said = noted(optional_bdops, "parted")
-    assert ("partition_buckets_differ" in said, "fewer_files_than_buckets" in said) == (True, False)
+    output = noted(optional_bdops, "parted")
+    assert ("partition_buckets_differ" in output, "fewer_files_than_buckets" in output) == (True, False)
 
 
 def test_an_older_partition_is_read_whole_but_must_get_no_deletes(optional_bdops: Bdops, owner: Owner) -> None:
@@ -101,5 +101,5 @@ def test_an_older_partition_is_read_whole_but_must_get_no_deletes(optional_bdops
         f"INSERT INTO parted PARTITION (d='a') {ROWS}",
         "ALTER TABLE parted CLUSTERED BY (id) INTO 2 BUCKETS",
     )
-    said = noted(optional_bdops, "parted")
-    assert (found_by_lookups(owner, "parted"), "miss rows" in said, "Run no UPDATE" in said) == (4, False, True)
+    output = noted(optional_bdops, "parted")
+    assert (found_by_lookups(owner, "parted"), "miss rows" in output, "Run no UPDATE" in output) == (4, False, True)

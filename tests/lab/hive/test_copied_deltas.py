@@ -47,12 +47,14 @@ def test_a_copy_with_the_row_ids_of_another_delta_is_refused_and_would_be_lost(
     first = min(folder_of(optional_lab).glob("delta_*"))
     shutil.copytree(first, first.with_name("delta_0000001_0000001_0001"))
     assert len(server.execute("SELECT id FROM copies").rows) == 3
-    code, said = compacted(optional_bdops)
-    assert (code, "HIVE_COPIED_DELTA" in said, "rows of another write" in " ".join(said.split())) == (5, True, True), (
-        said
-    )
-    code, said = compacted(optional_bdops, "--accept-risk", "HIVE_COPIED_DELTA")
-    assert code == 0, said
+    code, output = compacted(optional_bdops)
+    assert (code, "HIVE_COPIED_DELTA" in output, "rows of another write" in " ".join(output.split())) == (
+        5,
+        True,
+        True,
+    ), output
+    code, output = compacted(optional_bdops, "--accept-risk", "HIVE_COPIED_DELTA")
+    assert code == 0, output
     assert len(server.execute("SELECT id FROM copies").rows) == 2
 
 
@@ -66,10 +68,10 @@ def test_own_deltas_are_compacted_and_a_copy_that_the_result_covers_is_refused(
     )
     first = min(folder.glob("delta_*"))
     saved = shutil.copytree(first, tmp_path / "saved")
-    code, said = compacted(optional_bdops)
-    assert code == 0, said
+    code, output = compacted(optional_bdops)
+    assert code == 0, output
     eventually(lambda: "ready for cleaning" not in str(server.execute("SHOW COMPACTIONS copies").rows), 90)
     assert sorted(server.execute("SELECT id FROM copies").rows) == [(1,), (3,), (20,)]
     shutil.copytree(saved, first)
-    code, said = compacted(optional_bdops, "--dry-run")
-    assert (code, "HIVE_COPIED_DELTA" in said, first.name in said) == (5, True, True), said
+    code, output = compacted(optional_bdops, "--dry-run")
+    assert (code, "HIVE_COPIED_DELTA" in output, first.name in output) == (5, True, True), output

@@ -19,7 +19,7 @@ from bdops.errors import OperationFailed
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support.hive.lab.acid import FULL, GO
-from tests.support.hive.lab.database import ids, start_anew
+from tests.support.hive.lab.database import ids, restart_with
 from tests.support.hive.states import result
 
 pytestmark = pytest.mark.thorough
@@ -48,20 +48,20 @@ def test_its_lock_is_named_with_the_setting_that_would_end_it(
             (lock,) = eventually(held, 60)
             lab.kill(SERVER, "node3")
         servers.sql(lab, HALF_AN_HOUR_AGO.format(lock.transaction))
-        start_anew(lab, EVERY_SECOND)
-        said = " ".join(map(str, result(read_state(lab.deployment("hive"), timeout_s=30), "HIVE_LOCKS").advice))
-        assert "has had no heartbeat for 3" in said
-        assert f"ABORT TRANSACTIONS {lock.transaction}" in said
-        assert f"{cluster.HOUSEKEEPING} is off in all" in said
+        restart_with(lab, EVERY_SECOND)
+        output = " ".join(map(str, result(read_state(lab.deployment("hive"), timeout_s=30), "HIVE_LOCKS").advice))
+        assert "has had no heartbeat for 3" in output
+        assert f"ABORT TRANSACTIONS {lock.transaction}" in output
+        assert f"{cluster.HOUSEKEEPING} is off in all" in output
 
-        start_anew(lab, EVERY_SECOND | {cluster.HOUSEKEEPING: "true", cluster.TXN_TIMEOUT: "10m"})
+        restart_with(lab, EVERY_SECOND | {cluster.HOUSEKEEPING: "true", cluster.TXN_TIMEOUT: "10m"})
         eventually(lambda: not held(), 120)
         assert ids(lab, "SELECT id FROM orphan") == [1]
         metastore, _ = cluster.servers(read_state(lab.deployment("hive"), timeout_s=30), METASTORE)
         assert cluster.duration_setting(metastore, cluster.TXN_TIMEOUT, "s") == 600
     finally:
-        start_anew(lab, {})
-        ids(lab, *(f"ABORT TRANSACTIONS {one.transaction}" for one in held()), "DROP TABLE orphan")
+        restart_with(lab, {})
+        ids(lab, *(f"ABORT TRANSACTIONS {item.transaction}" for item in held()), "DROP TABLE orphan")
 
 
 def test_a_compaction_whose_worker_was_killed_is_named_and_not_waited_for(
@@ -73,9 +73,9 @@ def test_a_compaction_whose_worker_was_killed_is_named_and_not_waited_for(
     try:
         ids(lab, "ALTER TABLE left_over COMPACT 'major'")
         transaction = int(eventually(lambda: servers.sql(lab, AT_WORK).strip(), 120))
-        for act in (lab.kill, lab.start):
+        for action in (lab.kill, lab.start):
             for host in hosts:
-                act(SERVER, host)
+                action(SERVER, host)
         servers.await_serving(lab, SERVER, hosts)
         servers.sql(lab, f"{HALF_AN_HOUR_AGO.format(transaction)}; {BEGUN_HALF_AN_HOUR_AGO.format(transaction)}")
         lost = f"transaction {transaction} has had no heartbeat for 3"
@@ -89,7 +89,7 @@ def test_a_compaction_whose_worker_was_killed_is_named_and_not_waited_for(
 
         # An initiator that starts takes back the compactions of its own host, and the lab has one host name.
         ids(lab, f"ABORT TRANSACTIONS {transaction}")
-        start_anew(lab, {})
+        restart_with(lab, {})
         done = optional_bdops("hive", "compact", "default.left_over", *GO, timeout_s=600)
         assert done.returncode == 0, done.stderr
         assert ids(lab, "SELECT count(id + 1) FROM left_over") == [600_000]

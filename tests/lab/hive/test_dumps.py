@@ -181,9 +181,9 @@ def test_a_partition_that_loses_its_rows_fails_the_restore(server: Server, dump:
 )
 def test_a_table_has_the_rows_that_a_query_counts(server: Server, dump: Dump, statements: str, rows: int) -> None:
     file = dump(statements)
-    found = postgres.read_contents(file, server[0])
-    assert found
-    assert (found.rows.get("PARTITION_PARAMS"), "PARTITION_PARAMS" in found.missing) == (rows, False)
+    summary = postgres.read_contents(file, server[0])
+    assert summary
+    assert (summary.rows.get("PARTITION_PARAMS"), "PARTITION_PARAMS" in summary.missing) == (rows, False)
     assert sql(restored(server, file).database, 'SELECT count(*) FROM "PARTITION_PARAMS"') == str(rows)
 
 
@@ -191,9 +191,9 @@ def test_a_table_whose_partition_is_on_another_server_is_not_in_the_dump(server:
     file = dump(f"""{PARTED} CREATE FOREIGN DATA WRAPPER far; CREATE SERVER far FOREIGN DATA WRAPPER far;
         CREATE FOREIGN TABLE old PARTITION OF "PARTITION_PARAMS" FOR VALUES FROM (-9) TO (0) SERVER far;
     """)
-    found = postgres.read_contents(file, server[0])
-    assert found
-    assert "PARTITION_PARAMS" in found.missing
+    summary = postgres.read_contents(file, server[0])
+    assert summary
+    assert "PARTITION_PARAMS" in summary.missing
 
 
 def test_the_server_gives_up_a_question_itself(server: Server) -> None:

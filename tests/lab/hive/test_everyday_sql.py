@@ -17,8 +17,8 @@ __all__ = ["owner", "real"]
 
 pytestmark = pytest.mark.thorough
 
-ONE = "tiny t LATERAL VIEW posexplode(array(id, 7L)) a AS p, x"
-TWO = f"{ONE} LATERAL VIEW posexplode(array(id, 8L)) b AS q, y"
+EXPLODED = "tiny t LATERAL VIEW posexplode(array(id, 7L)) a AS p, x"
+TWO = f"{EXPLODED} LATERAL VIEW posexplode(array(id, 8L)) b AS q, y"
 TOTALS = (
     "SELECT name, n FROM users a JOIN (SELECT t.user_id, {} n FROM tiny t JOIN users u ON t.user_id = u.user_id "
     "GROUP BY t.user_id) b ON a.user_id = b.user_id"
@@ -44,21 +44,21 @@ def test_few_rows_give_no_finding(real: Hive, text: str) -> None:
     ("source", "is_dropped"),
     [
         (f"{TWO} WHERE p = q", True),
-        (f"{ONE} WHERE a.x = t.id", True),
+        (f"{EXPLODED} WHERE a.x = t.id", True),
         (f"(SELECT * FROM {TWO}) s WHERE p < q", True),
-        (f"(SELECT id + p k FROM {ONE}) s WHERE k = 3", True),
-        (f"(SELECT id, p FROM {ONE} GROUP BY id, p HAVING id = p) s", True),
-        (f"(SELECT id, p FROM {ONE} LIMIT 5000) s WHERE id = p", False),
-        (f"(SELECT p, count(id) n FROM {ONE} GROUP BY p) s WHERE n = 1000 * p", False),
+        (f"(SELECT id + p k FROM {EXPLODED}) s WHERE k = 3", True),
+        (f"(SELECT id, p FROM {EXPLODED} GROUP BY id, p HAVING id = p) s", True),
+        (f"(SELECT id, p FROM {EXPLODED} LIMIT 5000) s WHERE id = p", False),
+        (f"(SELECT p, count(id) n FROM {EXPLODED} GROUP BY p) s WHERE n = 1000 * p", False),
         ("tiny LATERAL VIEW json_tuple('{\"a\": 1}', 'a') j AS a WHERE a = user_id", True),
         ("tiny LATERAL VIEW OUTER json_tuple('{\"a\": 1}', 'a') j AS a WHERE a = user_id", False),
         (f"(SELECT 1 p, 2 q FROM tiny UNION ALL SELECT p, q FROM {TWO}) s WHERE p = q", True),
-        (f"(SELECT p, x FROM {ONE} UNION ALL SELECT p, x + 1 FROM {ONE}) s WHERE p = x", False),
+        (f"(SELECT p, x FROM {EXPLODED} UNION ALL SELECT p, x + 1 FROM {EXPLODED}) s WHERE p = x", False),
         ("zipped WHERE p = q", True),
         (f"{TWO} WHERE p = 1 AND q = 1 AND id < 9", False),
-        (f"{ONE} WHERE p = x", False),
+        (f"{EXPLODED} WHERE p = x", False),
         (f"{TWO.replace('VIEW', 'VIEW OUTER')} WHERE p = q", False),
-        (f"(SELECT id, x FROM {ONE}) s JOIN users u ON s.x = u.user_id", False),
+        (f"(SELECT id, x FROM {EXPLODED}) s JOIN users u ON s.x = u.user_id", False),
     ],
 )
 def test_a_condition_that_hive_drops_is_named(real: Hive, owner: Owner, source: str, is_dropped: bool) -> None:
@@ -85,7 +85,7 @@ def test_a_note_comes_only_where_it_applies(
     real: Hive, owner: Owner, text: str, wrong: str, right: str, words: str
 ) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('days')} (id bigint) PARTITIONED BY (ds string) STORED AS ORC")
-    assert [words in query_notes(real, text.format(one)) for one in (wrong, right)] == [True, False]
+    assert [words in query_notes(real, text.format(form)) for form in (wrong, right)] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -131,9 +131,9 @@ def test_a_count_from_statistics_does_not_lack_its_partitions(real: Hive, owner:
 
 def test_notes_on_warehouse_queries_are_true(real: Hive) -> None:
     hive = Recorded({}, real)
-    said = {text: printed(hive, text, "shop") for text in CASES}
+    output = {text: printed(hive, text, "shop") for text in CASES}
     if os.environ.get("BDOPS_RECORD"):
         recorded.save(hive.kept, FILE)
     assert {
-        text: said[text] for text, (true, false) in CASES.items() if true not in said[text] or false in said[text]
+        text: output[text] for text, (true, false) in CASES.items() if true not in output[text] or false in output[text]
     } == {}

@@ -35,7 +35,7 @@ def fix(bdops: Bdops, *options: str) -> Any:
 
 
 def names(answer: Any, key: str) -> list[str]:
-    return [one["name"] for one in answer["data"][key]]
+    return [entry["name"] for entry in answer["data"][key]]
 
 
 def on_text(owner: Owner, folder: Path, kind: str, rows: int) -> None:
@@ -77,9 +77,9 @@ def test_a_minor_compaction_that_hive_refuses_is_not_planned(optional_bdops: Bdo
         *["INSERT INTO nightly_loaded PARTITION (p=2) SELECT * FROM tiny"] * 12,
     )
     done = optional_bdops("hive", "tables", "shop.nightly_loaded", "--fix", *GO, timeout_s=400)
-    said = " ".join((done.stdout + done.stderr).split())
-    assert (done.returncode, "leaves out shop.nightly_loaded/p=1." in said) == (0, True), said
-    assert "p=2 is compacted" in said
+    output = " ".join((done.stdout + done.stderr).split())
+    assert (done.returncode, "leaves out shop.nightly_loaded/p=1." in output) == (0, True), output
+    assert "p=2 is compacted" in output
     argv = ("hive", "compact", "shop.nightly_loaded", "--partition", "p=1", "--minor", *GO)
     assert "raw format" in " ".join(optional_bdops(*argv, timeout_s=300).stderr.split())
 
@@ -93,8 +93,8 @@ def test_a_broken_table_does_not_hold_up_the_next(optional_bdops: Bdops, owner: 
     assert names(first, "steps") == names(without, "waves") == ["statistics of shop.nightly_good"]
     assert "Malformed ORC" in (message := first["errors"][0]["message"])
     assert "\n" not in message
-    still_open = [one["job"] for one in optional_bdops("jobs", "list", "--open", "-o", "json").json["data"]["jobs"]]
-    assert [one["data"]["job"] in still_open for one in (first, second)] == [False, True]
+    still_open = [entry["job"] for entry in optional_bdops("jobs", "list", "--open", "-o", "json").json["data"]["jobs"]]
+    assert [entry["data"]["job"] in still_open for entry in (first, second)] == [False, True]
 
 
 def test_no_compaction_follows_a_failure_in_local_mode(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
@@ -134,12 +134,12 @@ def test_the_count_stays_right_with_text_partitions(optional_bdops: Bdops, owner
         statements=texts,
     )
     targets = plan_fixes(hive, [unseen], 1).targets
-    assert [one.args["statement"] for one in targets] == [texts[0], texts[2]]
+    assert [target.args["statement"] for target in targets] == [texts[0], texts[2]]
     step: Any = replace(targets[0], args={**targets[0].args, "partition": "p=2", "statement": texts[1]})
-    said: list[str] = []
-    context: Any = SimpleNamespace(say=said.append)
+    messages: list[str] = []
+    context: Any = SimpleNamespace(say=messages.append)
     analyze(hive, step, context)
-    assert "not analyzed" in said[0]
+    assert "not analyzed" in messages[0]
 
 
 def test_unusual_tables_are_fixed_once(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
@@ -227,8 +227,8 @@ def test_tables_that_hive_compacts_badly_are_fixed_or_skipped(optional_bdops: Bd
 
     def left() -> set[str]:
         fix(optional_bdops)  # Its ANALYZE waits for the cleaner.
-        found = optional_bdops("hive", "tables", "shop.nightly_*", "--problems", "-o", "json").json
-        return {one["table"] for one in found["data"]["problems"]}
+        data = optional_bdops("hive", "tables", "shop.nightly_*", "--problems", "-o", "json").json
+        return {entry["table"] for entry in data["data"]["problems"]}
 
     eventually(lambda: left() == {"shop.nightly_sorted"}, 300)
     assert [owner.measured(f"SELECT count(*) FROM nightly_{name}").rows[0][0] for name in parts] == [12] * 5

@@ -22,9 +22,9 @@ pytestmark = pytest.mark.thorough
 
 
 def test_the_lab_warehouse_has_no_stray_files(optional_bdops: Bdops) -> None:
-    said = noted(optional_bdops, "shop")
-    assert "folder" not in said
-    assert "unfinished" not in said
+    output = noted(optional_bdops, "shop")
+    assert "folder" not in output
+    assert "unfinished" not in output
 
 
 def test_a_union_leaves_subdirectories_and_a_copy_has_none(optional_bdops: Bdops, owner: Owner) -> None:
@@ -45,9 +45,9 @@ def test_all_keys_are_compared(optional_bdops: Bdops, owner: Owner) -> None:
     assert "folder" not in noted(optional_bdops, f"shop.{name}")
     folder = warehouse.folder(owner.lab, name) / "s=a"
     (folder / "d=1").rename(folder / "d=3")
-    said = noted(optional_bdops, f"shop.{name}")
-    assert "s=a/d=1. Their files were deleted" in said
-    assert "no query reads: s=a/d=3." in said
+    output = noted(optional_bdops, f"shop.{name}")
+    assert "s=a/d=1. Their files were deleted" in output
+    assert "no query reads: s=a/d=3." in output
 
 
 def test_directories_and_partitions_are_compared(optional_bdops: Bdops, owner: Owner) -> None:
@@ -63,16 +63,16 @@ def test_directories_and_partitions_are_compared(optional_bdops: Bdops, owner: O
     for path in ("ds=3/a", "stray", "ds=2%3A00/b.tmp", ".hive-staging_hive_1/-ext-10000/c", "_temporary/0/d"):
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_text("7\n" * 512)
-    said = noted(optional_bdops, f"shop.{name}")
-    assert "2 unfinished writes with 2" in said
-    assert "without a partition, which no query reads: ds=3" in said
-    assert f"/{name}: ds=1. Their files were deleted" in said
-    assert "beside its partitions, which no query reads: stray" in said
-    assert "still written: b.tmp" in said
+    output = noted(optional_bdops, f"shop.{name}")
+    assert "2 unfinished writes with 2" in output
+    assert "without a partition, which no query reads: ds=3" in output
+    assert f"/{name}: ds=1. Their files were deleted" in output
+    assert "beside its partitions, which no query reads: stray" in output
+    assert "still written: b.tmp" in output
     assert owner.measured(f"SELECT count(id) FROM {name} WHERE ds > '1'").rows == ((512,),)
 
     (folder / "stray").unlink()
-    assert (described := f"DESCRIBE FORMATTED `shop`.`{name}` PARTITION (`ds`='1')") in said
+    assert (described := f"DESCRIBE FORMATTED `shop`.`{name}` PARTITION (`ds`='1')") in output
     assert f"/{name}/ds=1" in str(owner.server.execute(described).rows)
 
     (folder / "old").mkdir()
@@ -98,7 +98,7 @@ def test_small_files_in_one_base_wait_for_no_compaction(optional_bdops: Bdops, o
 
     def rules() -> list[str]:
         done = optional_bdops("hive", "tables", f"shop.{name}", "--problems", "--files", "-o", "json")
-        return [one["rule"] for one in json.loads(done.stdout)["data"]["problems"]]
+        return [entry["rule"] for entry in json.loads(done.stdout)["data"]["problems"]]
 
     assert "NOT_COMPACTED" not in rules()
     assert "many small files, and no deltas" in noted(optional_bdops, f"shop.{name}")
@@ -135,6 +135,6 @@ def test_gzip_is_not_mentioned_if_the_files_were_listed(
 ) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('texts')} (s string)")
     (warehouse.folder(owner.lab, "texts") / name).write_text("a line of text\n" * 800_000)
-    said = optional_bdops("hive", "tables", "shop.texts", "--problems", "--files", "-o", "json").stdout
-    assert "TEXT_FORMAT" in said
-    assert ("If the files are gzip" in said) is asks
+    output = optional_bdops("hive", "tables", "shop.texts", "--problems", "--files", "-o", "json").stdout
+    assert "TEXT_FORMAT" in output
+    assert ("If the files are gzip" in output) is asks

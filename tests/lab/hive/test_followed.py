@@ -28,7 +28,7 @@ ODD = f"{WAREHOUSE_URI}/external/shop.db/odd"
 PURGE = "TBLPROPERTIES ('external.table.purge'='true')"
 
 
-def told(bdops: Bdops) -> dict[str, Any]:
+def table_report(bdops: Bdops) -> dict[str, Any]:
     return bdops("hive", "tables", "shop.odd", "--problems", "--files", "-o", "json").json["data"]
 
 
@@ -38,10 +38,10 @@ def ids(owner: Owner, table: str = "odd") -> list[int]:
 
 def test_a_number_in_two_spellings_is_copied_and_not_dropped(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "m=01", "m=1")
-    assert "are one partition to Hive" in " ".join(told(optional_bdops)["notes"])
+    assert "are one partition to Hive" in " ".join(table_report(optional_bdops)["notes"])
     owner.run("SET hive.typecheck.on.insert=false", "ALTER TABLE odd ADD PARTITION (m='01') PARTITION (m='1')")
     owner.run("SET hive.typecheck.on.insert=true", f"CREATE TABLE {owner.own('odd_new')} AS SELECT * FROM odd")
-    assert "Do not drop" in " ".join(told(optional_bdops)["notes"])
+    assert "Do not drop" in " ".join(table_report(optional_bdops)["notes"])
     assert ids(owner, "odd_new") == [0, 1]
     owner.run("ALTER TABLE odd DROP PARTITION (m='01')")
     assert ids(owner) == [0], "Hive has dropped the other one"
@@ -52,7 +52,7 @@ def test_a_partition_of_another_format_is_not_overwritten(optional_bdops: Bdops,
     owner.run("MSCK REPAIR TABLE odd", "ALTER TABLE odd SET FILEFORMAT ORC")
     owner.run("INSERT OVERWRITE TABLE odd PARTITION (m) SELECT * FROM odd")
     assert ids(owner) != [0], "Hive reads ORC as text"
-    (note,) = (note for note in told(optional_bdops)["notes"] if "declared as text" in note)
+    (note,) = (note for note in table_report(optional_bdops)["notes"] if "declared as text" in note)
     assert "Do not overwrite" in note
     owner.run(note.rpartition(": ")[2])
     assert ids(owner) == [0]
@@ -66,7 +66,7 @@ def test_a_partition_gets_the_delimiter_of_its_table(optional_bdops: Bdops, owne
     owner.run("ANALYZE TABLE odd COMPUTE STATISTICS")
     from_cron = ("hive", "tables", "shop.odd", "--problems", "--detailed-exitcode")
     assert (fetched(owner, "odd"), optional_bdops(*from_cron).returncode) == ([(None, None, 1)], 6)
-    (note,) = told(optional_bdops)["notes"]
+    (note,) = table_report(optional_bdops)["notes"]
     owner.run(note.rpartition(": ")[2], "ANALYZE TABLE odd COMPUTE STATISTICS")
     assert (fetched(owner, "odd"), optional_bdops(*from_cron).returncode) == ([(7, "a", 1)], 0)
 
@@ -86,7 +86,7 @@ def test_a_copy_keeps_the_letters_of_another_charset(
     made(owner, f"(s string) TBLPROPERTIES ('serialization.encoding'='{charset}')", "")
     (warehouse.folder(owner.lab, "odd") / "rows").write_text(f"{word}\n", encoding=charset)
     assert owner.measured("SELECT max(s) FROM odd").rows != ((word,),), "a job ignores the charset"
-    assert f"has the charset {charset}" in " ".join(told(optional_bdops)["notes"])
+    assert f"has the charset {charset}" in " ".join(table_report(optional_bdops)["notes"])
     owner.own("odd_new")
     owner.run(*statements.copy(real.table("shop.odd", ())))
     assert fetched(owner, "odd_new") == [(word,)]
@@ -119,7 +119,7 @@ def test_each_analyze_runs(optional_bdops: Bdops, owner: Owner, definition: str,
     made(owner, definition, folder)
     if folder:
         owner.run("MSCK REPAIR TABLE odd")
-    offered = [statement for one in told(optional_bdops)["problems"] for statement in one["statements"]]
+    offered = [statement for entry in table_report(optional_bdops)["problems"] for statement in entry["statements"]]
     owner.run(*offered)
     assert bool(offered) == is_offered
 
@@ -127,9 +127,9 @@ def test_each_analyze_runs(optional_bdops: Bdops, owner: Owner, definition: str,
 def test_a_struct_with_keywords_is_added_to_a_partition(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "m=1")
     owner.run("MSCK REPAIR TABLE odd", "ALTER TABLE odd ADD COLUMNS (s struct<`date`:decimal(4,1),`end`:int>)")
-    (note,) = told(optional_bdops)["notes"]
+    (note,) = table_report(optional_bdops)["notes"]
     owner.run(note.rpartition(": ")[2])
-    assert told(optional_bdops)["notes"] == []
+    assert table_report(optional_bdops)["notes"] == []
 
 
 @pytest.mark.parametrize(("keys", "above"), [("m int", ""), ("y int, m int", "y=2026/")])
@@ -138,7 +138,7 @@ def test_directories_with_leading_zeros_are_their_partitions(
 ) -> None:
     made(owner, f"(id int) PARTITIONED BY ({keys})", f"{above}m=01", f"{above}m=02")
     owner.run("MSCK REPAIR TABLE odd")
-    assert (ids(owner), told(optional_bdops)["notes"]) == ([0, 1], [])
+    assert (ids(owner), table_report(optional_bdops)["notes"]) == ([0, 1], [])
 
 
 def test_no_partition_without_a_directory_is_analyzed(optional_bdops: Bdops, owner: Owner) -> None:
@@ -146,7 +146,7 @@ def test_no_partition_without_a_directory_is_analyzed(optional_bdops: Bdops, own
     owner.run("MSCK REPAIR TABLE odd", "ANALYZE TABLE odd COMPUTE STATISTICS NOSCAN")
     for n in range(8):
         shutil.rmtree(warehouse.folder(owner.lab, "odd") / f"m={n}")
-    assert [len(one["statements"]) for one in told(optional_bdops)["problems"]] == [1]
+    assert [len(entry["statements"]) for entry in table_report(optional_bdops)["problems"]] == [1]
 
 
 def test_no_alter_is_offered_that_takes_the_types_of_a_json_table(optional_bdops: Bdops, owner: Owner) -> None:
@@ -154,19 +154,21 @@ def test_no_alter_is_offered_that_takes_the_types_of_a_json_table(optional_bdops
     serde = "SET SERDE 'org.apache.hadoop.hive.serde2.JsonSerDe'"
     owner.run("ALTER TABLE odd ADD PARTITION (m=1)", "ALTER TABLE odd ADD COLUMNS (n int)")
     owner.run(f"ALTER TABLE odd {serde}", f"ALTER TABLE odd PARTITION (m=1) {serde}")
-    (note,) = told(optional_bdops)["notes"]
+    (note,) = table_report(optional_bdops)["notes"]
     assert "ADD COLUMNS" not in note
     owner.run("ALTER TABLE odd PARTITION (m=1) ADD COLUMNS (n int)")
-    assert "column_types_lost" in " ".join(told(optional_bdops)["notes"])
+    assert "column_types_lost" in " ".join(table_report(optional_bdops)["notes"])
 
 
 @pytest.mark.parametrize(
-    ("kind", "one", "other"), [("bigint", "1", "2"), ("decimal(5,2)", "1.5", "2.5"), ("boolean", "false", "true")]
+    ("kind", "first", "other"), [("bigint", "1", "2"), ("decimal(5,2)", "1.5", "2.5"), ("boolean", "false", "true")]
 )
-def test_a_proof_selects_the_partition_that_it_means(real: Hive, owner: Owner, kind: str, one: str, other: str) -> None:
-    made(owner, f"(id int) PARTITIONED BY (k {kind})", f"k={one}", f"k={other}")
+def test_a_proof_selects_the_partition_that_it_means(
+    real: Hive, owner: Owner, kind: str, first: str, other: str
+) -> None:
+    made(owner, f"(id int) PARTITIONED BY (k {kind})", f"k={first}", f"k={other}")
     owner.run("MSCK REPAIR TABLE odd")
-    assert ids(owner, f"odd WHERE {restrict_to(real.table('shop.odd', (f'k={one}',)))}") == [0]
+    assert ids(owner, f"odd WHERE {restrict_to(real.table('shop.odd', (f'k={first}',)))}") == [0]
 
 
 def test_a_copy_keeps_a_decimal_key(real: Hive, owner: Owner) -> None:
@@ -210,7 +212,7 @@ def test_a_delimiter_in_tblproperties(optional_bdops: Bdops, owner: Owner, real:
     (home := warehouse.folder(owner.lab, "odd") / folder).mkdir(exist_ok=True)
     (home / "rows.csv").write_text("7,a\n")
     owner.run("MSCK REPAIR TABLE odd")
-    assert (fetched(owner, "odd")[0][:2], told(optional_bdops)["notes"]) == ((7, "a"), [])
+    assert (fetched(owner, "odd")[0][:2], table_report(optional_bdops)["notes"]) == ((7, "a"), [])
     parts = (folder,) if folder else ()
     copy = statements.copy(real.table("shop.odd", parts))
     owner.own("odd_new")
@@ -219,7 +221,7 @@ def test_a_delimiter_in_tblproperties(optional_bdops: Bdops, owner: Owner, real:
     owner.run(*copy)
     assert ids(owner, "odd_new") == [None], "the copy has gone by the other delimiter"
     assert not statements.copy(real.table("shop.odd", parts))
-    assert "conflicting_serde_options" in " ".join(told(optional_bdops)["notes"])
+    assert "conflicting_serde_options" in " ".join(table_report(optional_bdops)["notes"])
 
 
 def schema(default: int) -> str:
@@ -271,7 +273,7 @@ def test_new_data_must_stay_outside_a_partition_on_the_tables_directory(
 ) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "", "m=2")
     owner.run(f"ALTER TABLE odd ADD PARTITION (m=1) LOCATION '{real.table('shop.odd', ()).location}'")
-    assert "partition_overlaps_others" in str(told(optional_bdops))
+    assert "partition_overlaps_others" in str(table_report(optional_bdops))
     owner.run("ALTER TABLE odd ADD PARTITION (m=2)")
     assert fetched(owner, "odd") == [(0, 1), (1, 1), (1, 2)]
 
@@ -283,8 +285,8 @@ def test_no_drop_is_advised_that_hits_a_second_spelling(
     made(owner, "(id int) PARTITIONED BY (m string)", "m=1", "m=1.0")
     owner.run("MSCK REPAIR TABLE odd", f"ALTER TABLE odd PARTITION COLUMN (m {kind})")
     shutil.rmtree(warehouse.folder(owner.lab, "odd") / f"m={gone}")
-    said = " ".join(told(optional_bdops)["notes"])
-    assert ("two spellings" in said, "or drop the partition" in said) == (True, False)
+    output = " ".join(table_report(optional_bdops)["notes"])
+    assert ("two spellings" in output, "or drop the partition" in output) == (True, False)
     owner.run(f"ALTER TABLE odd DROP PARTITION (m='{gone}')")
     assert not fetched(owner, "odd")
 
@@ -302,7 +304,7 @@ def test_a_partition_that_can_delete_another_table(optional_bdops: Bdops, owner:
 
 def test_the_old_table_is_dropped_and_the_new_one_keeps_its_rows(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, f"(id int) PARTITIONED BY (m int) {PURGE}", "m=01", "m=1")
-    assert "first set its `external.table.purge` to false" in " ".join(told(optional_bdops)["notes"])
+    assert "first set its `external.table.purge` to false" in " ".join(table_report(optional_bdops)["notes"])
     owner.run(
         f"CREATE EXTERNAL TABLE {owner.own('odd_new')} (id int) PARTITIONED BY (m string) LOCATION '{ODD}'",
         "MSCK REPAIR TABLE odd_new",
@@ -315,8 +317,8 @@ def test_the_old_table_is_dropped_and_the_new_one_keeps_its_rows(optional_bdops:
 def test_a_partition_in_the_directory_of_a_failed_write_is_read(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (m int)", "_temporary/0/m=1")
     owner.run(f"ALTER TABLE odd ADD PARTITION (m=1) LOCATION '{ODD}/_temporary/0/m=1'")
-    said = " ".join(told(optional_bdops)["notes"])
-    assert ("partition_in_staging_directory" in said, "No query reads" in said, fetched(owner, "odd")) == (
+    output = " ".join(table_report(optional_bdops)["notes"])
+    assert ("partition_in_staging_directory" in output, "No query reads" in output, fetched(owner, "odd")) == (
         True,
         False,
         [(0, 1)],
@@ -328,14 +330,14 @@ def test_partitions_that_were_not_looked_at_are_not_called_gone(optional_bdops: 
     owner.run(
         "MSCK REPAIR TABLE odd", *(f"ALTER TABLE odd ADD PARTITION (m={m}) LOCATION '{ODD}/{m}'" for m in range(6))
     )
-    said = " ".join(told(optional_bdops)["notes"])
-    assert ("did not check: m=5" in said, "drop the partition" in said) == (True, False)
+    output = " ".join(table_report(optional_bdops)["notes"])
+    assert ("did not check: m=5" in output, "drop the partition" in output) == (True, False)
 
 
 def test_an_empty_directory_whose_name_is_padded_is_not_gone(optional_bdops: Bdops, owner: Owner) -> None:
     made(owner, "(id int) PARTITIONED BY (c char(3))")
     owner.run("ALTER TABLE odd ADD PARTITION (c='US')")
-    assert "is gone" not in " ".join(told(optional_bdops)["notes"])
+    assert "is gone" not in " ".join(table_report(optional_bdops)["notes"])
 
 
 def test_a_second_copy_gets_a_name_of_its_own(real: Hive, owner: Owner) -> None:

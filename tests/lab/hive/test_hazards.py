@@ -45,7 +45,7 @@ def test_a_constant_changes_the_rows(real: Hive, owner: Owner, text: str, forms:
         tip.problem for tip in advised(real, sound, None).suggestions if "does not rewrite" in tip.problem.remedy
     )
     assert not held.statements
-    assert [remedy in query_notes(real, one) for one in (broken, sound)] == [True, False]
+    assert [remedy in query_notes(real, form) for form in (broken, sound)] == [True, False]
     if remedy.startswith("SET"):
         owner.run(remedy)
     else:
@@ -78,13 +78,13 @@ def test_an_anti_join_that_loses_rows_is_named(real: Hive, owner: Owner, rest: s
 
 
 def test_a_proof_on_one_partition_would_hide_the_fault(real: Hive) -> None:
-    texts = (TOTALS.format("ds", "events").format(one) for one in ("true", "id >= 0"))
+    texts = (TOTALS.format("ds", "events").format(form) for form in ("true", "id >= 0"))
     queries = (reading.queries_of(Statement(name="q", text=text, database="shop"))[0] for text in texts)
     old, new = (examine.build_context(real, query) for query in queries)
-    one = old.size_bytes // 20
+    form = old.size_bytes // 20
     with pytest.raises(prove.NotRun, match="only one value"):
-        comparison.compare(real, old, new, one)
-    assert comparison.compare(real, old, new, 3 * one).equal
+        comparison.compare(real, old, new, form)
+    assert comparison.compare(real, old, new, 3 * form).equal
 
 
 @pytest.mark.parametrize(
@@ -130,19 +130,19 @@ ROWS_OF_A_NUMBER = "LATERAL VIEW explode(split(space(cast(id % 3 AS int)), ' '))
     ],
 )
 def test_a_proof_tries_the_workaround(optional_bdops: Bdops, text: str, outcome: str, status: str) -> None:
-    told = optional_bdops("hive", "advise", text, "--database", "shop", "--prove", "-o", "json", timeout_s=600).json
-    said = " ".join(told["data"]["queries"][0]["notes"])
-    assert (outcome in said, told["status"], "no rewrite of its own" in said) == (True, status, False), told
-    assert told["data"]["summary"].startswith("a setting of Hive changes the rows") is (status == "warning")
-    assert told["data"]["queries"][0]["rows_may_be_wrong"]
+    data = optional_bdops("hive", "advise", text, "--database", "shop", "--prove", "-o", "json", timeout_s=600).json
+    output = " ".join(data["data"]["queries"][0]["notes"])
+    assert (outcome in output, data["status"], "no rewrite of its own" in output) == (True, status, False), data
+    assert data["data"]["summary"].startswith("a setting of Hive changes the rows") is (status == "warning")
+    assert data["data"]["queries"][0]["rows_may_be_wrong"]
 
 
 def test_a_set_that_hive_refuses_shows_nothing(real: Hive) -> None:
     (query,) = reading.queries_of(Statement(name="q", text="SELECT id FROM tiny", database="shop"))
-    found = workarounds.outcome(
+    outcome = workarounds.outcome(
         real, examine.build_context(real, query), "hive.security.authorization.manager", 1 << 30
     )
-    assert (found.text.startswith("bdops could not test that"), found.is_shown) == (True, False), found
+    assert (outcome.text.startswith("bdops could not test that"), outcome.is_shown) == (True, False), outcome
 
 
 @pytest.mark.parametrize(
@@ -155,8 +155,8 @@ def test_nondeterminism_in_a_view_is_not_blamed_on_hive(
     owner.run(f"CREATE TABLE {owner.own('words')} STORED AS ORC AS SELECT 'axb' s")
     owner.run(f"CREATE VIEW by_chance AS SELECT s, {value} r FROM words")
     text = "SELECT * FROM by_chance WHERE s LIKE 'a_b'"
-    told = optional_bdops("hive", "advise", text, "--database", "shop", "--prove", "-o", "json", timeout_s=600).json
-    assert (outcome in " ".join(told["data"]["queries"][0]["notes"]), told["status"]) == (True, "ok"), told
+    data = optional_bdops("hive", "advise", text, "--database", "shop", "--prove", "-o", "json", timeout_s=600).json
+    assert (outcome in " ".join(data["data"]["queries"][0]["notes"]), data["status"]) == (True, "ok"), data
 
 
 @pytest.mark.parametrize(

@@ -101,8 +101,8 @@ def test_tables_are_found_through_a_view_and_a_shared_alias(real: Hive, owner: O
     owner.run("CREATE OR REPLACE VIEW lines_seen AS SELECT * FROM raw r")
     owner.undo.callback(owner.run, "DROP VIEW lines_seen")
     text = " UNION ALL ".join(f"SELECT sum(amount) s FROM {name} a" for name in ("lines_seen", "clicks", "events"))
-    found = {tip.problem.rule for tip in advised(real, text, None).suggestions}
-    assert found == {"TEXT_FORMAT", "SMALL_FILES", "ALL_PARTITIONS"}
+    rules = {tip.problem.rule for tip in advised(real, text, None).suggestions}
+    assert rules == {"TEXT_FORMAT", "SMALL_FILES", "ALL_PARTITIONS"}
 
 
 def test_a_converted_table_keeps_its_rows(optional_bdops: Bdops, owner: Owner) -> None:
@@ -168,7 +168,7 @@ def test_the_indexes_are_advised_only_where_they_keep_the_rows(
     )
     text = f"SELECT count(*) FROM rough WHERE id + 1 = 8 AND {condition}"
     assert (INDEX_FILTER in str(advised(real, text, None).suggestions)) == is_safe
-    off, on = (real.run(text.replace("+ 1 = 8", "= 7"), {INDEX_FILTER: one}).rows for one in ("false", "true"))
+    off, on = (real.run(text.replace("+ 1 = 8", "= 7"), {INDEX_FILTER: value}).rows for value in ("false", "true"))
     assert (off == on) == is_safe
 
 

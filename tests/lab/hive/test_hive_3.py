@@ -94,9 +94,9 @@ def test_a_distribute_by_loses_rows_only_with_the_indexes(real: Hive, owner: Own
     text = f"SELECT id FROM {table} WHERE code > 2 DISTRIBUTE BY id"
     for value, rows in (("false", 1), ("true", 0)):
         assert len(owner.server.execute(text, conf={INDEX_FILTER: value}).rows) == rows
-        found = analyze(real, Statement(name="q", text=text, database="shop", settings={INDEX_FILTER: value}))
-        assert found
-        assert any("has DISTRIBUTE BY" in note for note in found.notes) is (rows == 0)
+        analysis = analyze(real, Statement(name="q", text=text, database="shop", settings={INDEX_FILTER: value}))
+        assert analysis
+        assert any("has DISTRIBUTE BY" in note for note in analysis.notes) is (rows == 0)
 
 
 def test_an_insert_still_works_after_fix(optional_bdops: Bdops, owner: Owner) -> None:
@@ -173,9 +173,9 @@ def test_the_indexes_are_advised_only_where_they_keep_the_rows(
 ) -> None:
     owner.run(f"CREATE TABLE {owner.own('rough')} STORED AS ORC AS SELECT id, {value} v FROM {numbers(120_000)}")
     text = f"SELECT count(*) FROM rough WHERE id + 1 = 8 AND v {condition}"
-    found = advised(real, text, None)
-    assert (bool(found.suggestions), "keep_indexes_off" in str(found.notes)) == (is_safe, not is_safe)
-    off, on = (real.run(text, {CACHE: "false", INDEX_FILTER: one}).rows for one in ("false", "true"))
+    analysis = advised(real, text, None)
+    assert (bool(analysis.suggestions), "keep_indexes_off" in str(analysis.notes)) == (is_safe, not is_safe)
+    off, on = (real.run(text, {CACHE: "false", INDEX_FILTER: item}).rows for item in ("false", "true"))
     assert (off == on) == is_safe
 
 
@@ -187,7 +187,7 @@ def test_no_broadcast_is_advised_for_decimal_keys_of_two_scales(real: Hive, owne
     (held,) = (tip.problem for tip in advised(real, text, None).suggestions if tip.problem.rule == "NEARLY_BROADCAST")
     assert (held.statements, "broadcast_decimal_scale" in held.remedy) == ((), True)
     conf = {CACHE: "false", BROADCAST_LIMIT: "40000000"}
-    assert [real.run(text, conf | {VECTORIZED: one}).rows == ((120_000,),) for one in ("true", "false")] == [
+    assert [real.run(text, conf | {VECTORIZED: value}).rows == ((120_000,),) for value in ("true", "false")] == [
         False,
         True,
     ]
@@ -197,4 +197,7 @@ def test_a_subquery_cuts_a_time_to_milliseconds(real: Hive, owner: Owner) -> Non
     time = "'2020-01-01 10:00:00.123456'"
     owner.run(f"CREATE TABLE {owner.own('times')} STORED AS ORC AS SELECT timestamp {time} v")
     text = f"SELECT count(*) FROM (SELECT v FROM shop.times) t WHERE v = {time}"
-    assert [real.run(text, {CACHE: "false", "hive.cbo.enable": one}).rows[0][0] for one in ("true", "false")] == [0, 1]
+    assert [real.run(text, {CACHE: "false", "hive.cbo.enable": value}).rows[0][0] for value in ("true", "false")] == [
+        0,
+        1,
+    ]

@@ -97,8 +97,8 @@ def test_a_server_near_its_limit_of_files_is_named(optional_lab: Lab) -> None:
     limit = round(len(list(Path(f"/proc/{pid}/fd").iterdir())) / 0.87)
     resource.prlimit(pid, resource.RLIMIT_NOFILE, (limit, before[1]))
     try:
-        said = result(read_state(optional_lab.deployment("hive"), timeout_s=30), "HIVE_OPEN_FILES").summary
+        output = result(read_state(optional_lab.deployment("hive"), timeout_s=30), "HIVE_OPEN_FILES").summary
     finally:
         resource.prlimit(pid, resource.RLIMIT_NOFILE, before)
-    assert said.startswith("node3")
-    assert f"of {limit:,} files and sockets are open" in said
+    assert output.startswith("node3")
+    assert f"of {limit:,} files and sockets are open" in output

@@ -132,6 +132,6 @@ def test_a_writer_waits_for_the_reader_of_its_partition(old_style: Lab, eventual
             dropping.result()
         owner.execute("DROP TABLE shared")
     assert "HIVE_DDL_RUNS" not in {obstacle.rule for obstacle in gate_facts(later(state, 60)).obstacles}
-    found = result(replace(later(state, 3600), taken_at=state.taken_at + timedelta(hours=1)), "HIVE_LOCKS")
-    assert "on d=1, held for 1 h, seems to block 1 statement" in found.summary
-    assert found.cause == "hive.locks.in_zookeeper"
+    check_result = result(replace(later(state, 3600), taken_at=state.taken_at + timedelta(hours=1)), "HIVE_LOCKS")
+    assert "on d=1, held for 1 h, seems to block 1 statement" in check_result.summary
+    assert check_result.cause == "hive.locks.in_zookeeper"

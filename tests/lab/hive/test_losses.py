@@ -142,17 +142,17 @@ def test_a_minor_compaction_keeps_what_a_major_one_loses(
 
 
 @pytest.mark.parametrize(
-    ("key", "one", "other"), [("double", "1.0", "1"), ("boolean", "true", "yes"), ("int", "1", "01")]
+    ("key", "first", "other"), [("double", "1.0", "1"), ("boolean", "true", "yes"), ("int", "1", "01")]
 )
 def test_a_compaction_that_doubles_rows_is_refused(
-    optional_bdops: Bdops, owner: Owner, key: str, one: str, other: str
+    optional_bdops: Bdops, owner: Owner, key: str, first: str, other: str
 ) -> None:
     owner.run(
         f"CREATE TABLE {owner.own('twins')} (id int) PARTITIONED BY (p string, q double) {FULL}",
-        *(f"INSERT INTO twins VALUES (1, '{value}', 1.5)" for value in (one, one, other)),
+        *(f"INSERT INTO twins VALUES (1, '{value}', 1.5)" for value in (first, first, other)),
         f"ALTER TABLE twins PARTITION COLUMN (p {key})",
     )
-    argv = ("hive", "compact", "shop.twins", "--partition", f"p={one}/q=1.5", *GO)
+    argv = ("hive", "compact", "shop.twins", "--partition", f"p={first}/q=1.5", *GO)
     done = optional_bdops(*argv, "--dry-run")
     assert (done.returncode, "there twice" in done.stderr) == (5, True), done.stderr
     assert optional_bdops(*argv, "--accept-risk", "HIVE_ROWS_LOST", timeout_s=300).returncode == 0
@@ -238,8 +238,8 @@ def test_a_copy_does_not_replace_the_files_of_an_earlier_one(real: Hive, owner: 
 def test_no_compaction_runs_inside_hiveserver2_unless_that_is_allowed(
     optional_bdops: Bdops, owner: Owner, tmp_path: Path
 ) -> None:
-    told = owner.lab.inventory.read_text().replace("compact_in_local_mode: true", "compact_in_local_mode: false")
-    (file := tmp_path / "inventory.yaml").write_text(told)
+    inventory = owner.lab.inventory.read_text().replace("compact_in_local_mode: true", "compact_in_local_mode: false")
+    (file := tmp_path / "inventory.yaml").write_text(inventory)
     argv = (*filled(owner, "int", "1"), "--dry-run")
     done = optional_bdops(*argv, BDOPS_INVENTORY=str(file))
     assert (done.returncode, "Tez runs inside" in done.stderr) == (5, True), done.stderr
@@ -252,7 +252,7 @@ def test_a_condition_on_a_bucket_column_is_not_rewritten(real: Hive, owner: Owne
         "INSERT INTO widened SELECT id FROM orders",
         "ALTER TABLE widened CHANGE id id bigint",
     )
-    old, new = (f"SELECT count(*) FROM widened WHERE {one}" for one in ("cast(id AS string) = '3'", "id = 3"))
+    old, new = (f"SELECT count(*) FROM widened WHERE {form}" for form in ("cast(id AS string) = '3'", "id = 3"))
     assert owner.measured(old).rows != owner.measured(new).rows
     problem = problem_of(real, "HIDDEN_FILTER", old)
     assert (problem.statements, "misses rows" in problem.remedy) == ((), True)
@@ -357,8 +357,8 @@ def test_the_way_out_of_two_deltas_for_one_write(optional_bdops: Bdops, owner: O
     first, second = (delta.with_name(f"delta_0000001_0000001_v000000{n}") for n in (1, 2))
     shutil.copytree(delta.rename(first), second)
     assert fetched(owner, "twins") == [(1, 1), (2, 2), (2, 2)]
-    told = optional_bdops("hive", "tables", "shop.twins", "--problems", "--files", "-o", "json").json["data"]
-    (note,) = (note for note in told["notes"] if "duplicate_compaction" in note)
+    data = optional_bdops("hive", "tables", "shop.twins", "--problems", "--files", "-o", "json").json["data"]
+    (note,) = (note for note in data["notes"] if "duplicate_compaction" in note)
     if stored == FULL:
         assert [row[0] for row in owner.measured(note.rpartition(": ")[2]).rows] == [2]
         number = note[note.index("row_number()") : note.rindex(": ")]
@@ -376,8 +376,8 @@ def test_a_moved_partition_loses_its_updates(optional_bdops: Bdops, owner: Owner
     home = real.table("shop.keyed", ()).location
     owner.run(f"ALTER TABLE keyed PARTITION (p=1) SET LOCATION '{home}/moved'", "UPDATE keyed SET id = 7")
     assert fetched(owner, "keyed") == [(1, 1)] * 2
-    told = optional_bdops("hive", "tables", "shop.keyed", "--problems", "-o", "json").json["data"]
-    (note,) = (note for note in told["notes"] if "can be lost in p=1" in note)
+    data = optional_bdops("hive", "tables", "shop.keyed", "--problems", "-o", "json").json["data"]
+    (note,) = (note for note in data["notes"] if "can be lost in p=1" in note)
     done = optional_bdops(*argv, "--minor")
     assert (done.returncode, "HIVE_ROWS_LOST" in done.stderr) == (5, True), done.stderr
     owner.run(note.split("`")[1], "UPDATE keyed SET id = 7", "RESET hive.acid.direct.insert.enabled")

@@ -47,10 +47,10 @@ def targets(owner: Owner) -> Owner:
 def test_the_partitions_are_those_of_the_whole_statement(
     real: Hive, targets: Owner, source: str, partitions: int
 ) -> None:
-    found = analyze(real, Statement(name="q", text=source + INSERTS, database="shop"))
-    assert found
-    assert found.partitions == len(inputs(real, source + INSERTS, {})["shop.events"]) == partitions
-    assert ("SHARED_FROM" in [tip.problem.rule for tip in found.suggestions]) is (partitions > 2)
+    analysis = analyze(real, Statement(name="q", text=source + INSERTS, database="shop"))
+    assert analysis
+    assert analysis.partitions == len(inputs(real, source + INSERTS, {})["shop.events"]) == partitions
+    assert ("SHARED_FROM" in [tip.problem.rule for tip in analysis.suggestions]) is (partitions > 2)
 
 
 def test_conditions_inside_the_from_save_work_and_write_the_same(targets: Owner) -> None:
@@ -89,11 +89,11 @@ def test_an_insert_without_a_where_is_warned_where_it_loses_rows(
     real: Hive, targets: Owner, before: str, whole: str, picking: str, loses: bool
 ) -> None:
     text = f"FROM events INSERT OVERWRITE TABLE first_day SELECT {whole} INSERT INTO second_day SELECT {picking}"
-    found = analyze(real, statements(before + text, database="shop", name="q")[0])
-    assert found
+    analysis = analyze(real, statements(before + text, database="shop", name="q")[0])
+    assert analysis
     targets.run(*filter(None, (before.rstrip(";"), text)))
     ((rows,),) = targets.measured("SELECT count(id) FROM first_day").rows
-    assert (rows < ROWS, found.may_be_wrong) == (loses, loses), found.notes
+    assert (rows < ROWS, analysis.may_be_wrong) == (loses, loses), analysis.notes
 
 
 def test_statistics_answer_no_insert(real: Hive, targets: Owner) -> None:
@@ -107,12 +107,14 @@ def test_statistics_answer_no_insert(real: Hive, targets: Owner) -> None:
 
 def test_a_large_limit_has_one_task_write_all_rows(real: Hive, targets: Owner) -> None:
     copy = "INSERT OVERWRITE TABLE first_day SELECT id FROM events"
-    said = printed(real, f"{copy} LIMIT 1000000", "shop")
-    assert ("ONE_REDUCER" in said, "300,000 rows" in said, "in 30 of 30 partitions" in said) == (True,) * 3, said
+    output = printed(real, f"{copy} LIMIT 1000000", "shop")
+    assert ("ONE_REDUCER" in output, "300,000 rows" in output, "in 30 of 30 partitions" in output) == (True,) * 3, (
+        output
+    )
     sent = [max(flow.rows for flow in plan(real, text, {}).flows) for text in (f"{copy} LIMIT 1000000", copy)]
     assert sent == [ROWS, 1]  # The one row has the new statistics.
-    said = printed(real, f"{copy} LIMIT 200000", "shop")
-    assert ("ONE_REDUCER" in said, "stops at its LIMIT of 200,000" in said) == (True, True), said
+    output = printed(real, f"{copy} LIMIT 200000", "shop")
+    assert ("ONE_REDUCER" in output, "stops at its LIMIT of 200,000" in output) == (True, True), output
     assert "ONE_REDUCER" not in printed(real, f"{copy} LIMIT 10", "shop")
     assert "ONE_REDUCER shop.events: Reducer 2 is one task" in printed(real, f"{copy} LIMIT 199990, 10", "shop")
     assert "ONE_REDUCER" not in printed(real, "SELECT id FROM events LIMIT 200000", "shop")
@@ -131,9 +133,9 @@ def test_a_merge_that_only_inserts_skips_partitions_by_its_condition(real: Hive,
 def test_strict_mode_is_reported_if_it_rejects_the_combined_inserts(real: Hive, targets: Owner) -> None:
     settings = {"hive.strict.checks.no.partition.filter": "true"}
     text = f"FROM (SELECT * FROM events) e{INSERTS}"
-    found = analyze(real, Statement(name="q", text=text, database="shop", settings=settings))
-    assert found
-    assert ("without a partition filter" in found.notes[0], found.is_sized) == (True, False), found.notes
+    analysis = analyze(real, Statement(name="q", text=text, database="shop", settings=settings))
+    assert analysis
+    assert ("without a partition filter" in analysis.notes[0], analysis.is_sized) == (True, False), analysis.notes
 
 
 def test_rand_above_a_subquery_is_named_and_its_remedy_skips_partitions(real: Hive) -> None:
@@ -146,12 +148,12 @@ def test_rand_above_a_subquery_is_named_and_its_remedy_skips_partitions(real: Hi
 
 def test_rand_is_not_blamed_for_what_a_window_does(real: Hive) -> None:
     ranked = "SELECT *, row_number() OVER (PARTITION BY user_id ORDER BY rand()) n FROM events"
-    said = printed(real, f"SELECT id FROM ({ranked}) e WHERE ds = '2026-01-01' AND n = 1", "shop")
-    assert ("depends on rand()" in said, "can change the result" in said) == (False, True), said
+    output = printed(real, f"SELECT id FROM ({ranked}) e WHERE ds = '2026-01-01' AND n = 1", "shop")
+    assert ("depends on rand()" in output, "can change the result" in output) == (False, True), output
 
 
 def test_rand_above_a_join_is_named_without_the_optimizer(real: Hive) -> None:
     text = "SELECT e.id FROM events e JOIN users u ON e.user_id = u.user_id WHERE e.ds = '2026-01-01' AND rand() > 0.5"
-    found = analyze(real, Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"}))
-    assert found
-    assert any("depends on rand()" in tip.problem.what for tip in found.suggestions), found
+    analysis = analyze(real, Statement(name="q", text=text, database="shop", settings={"hive.cbo.enable": "false"}))
+    assert analysis
+    assert any("depends on rand()" in tip.problem.what for tip in analysis.suggestions), analysis

@@ -72,7 +72,7 @@ def owner(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Database]:
         requirements.missing(f"{e.message}: apt-get install mariadb-server libmariadb-java")
     (packed,) = jars.resolve("hive", RELEASES[0].artifacts, cache=cache_dir(), say=print).glob("hive-*.tar.gz")
     with tarfile.open(packed) as tar:
-        script = tar.extractfile(next(one for one in tar if one.name.endswith("/hive-schema-4.0.0.mysql.sql")))
+        script = tar.extractfile(next(member for member in tar if member.name.endswith("/hive-schema-4.0.0.mysql.sql")))
         assert script
         schema = script.read().decode()
     folder = tmp_path_factory.mktemp("mariadb")
@@ -96,10 +96,10 @@ def reader(owner: Database, tmp_path: Path) -> Database:
 @pytest.fixture
 def snapshot(reader: Database, tmp_path: Path) -> Hive:
     def run(*words: str, **changed: object) -> Ran:
-        told = {"kind": "mysql", "address": reader.address, "port": reader.port, "user": reader.user}
+        inventory = {"kind": "mysql", "address": reader.address, "port": reader.port, "user": reader.user}
         hive = {
             "roles": {"metastore": {"hosts": ["here"], "port": 1}},
-            "database": {**told, "password": {"file": str(tmp_path / "password")}, **changed},
+            "database": {**inventory, "password": {"file": str(tmp_path / "password")}, **changed},
             "snapshot_dir": str(tmp_path / "kept"),
         }
         cluster = {"hosts": {"here": {"address": "127.0.0.1", "ssh": "none"}}, "components": {"hive": hive}}
@@ -157,10 +157,10 @@ def test_a_dump_is_of_one_moment_while_others_write(owner: Database, reader: Dat
         writing = beside.submit(write)
         while not writing.done():
             (file := tmp_path / "dump").write_bytes(b"".join(mysql.dumped(reader, lambda what: None)))
-            found = mysql.read_contents(file, reader)
-            assert found
-            assert found.rows["COLUMNS_V2"] - 1 == found.rows["TABLE_PARAMS"] - TABLES
-            seen.add(found.rows["COLUMNS_V2"])
+            summary = mysql.read_contents(file, reader)
+            assert summary
+            assert summary.rows["COLUMNS_V2"] - 1 == summary.rows["TABLE_PARAMS"] - TABLES
+            seen.add(summary.rows["COLUMNS_V2"])
         writing.result()
     assert seen - {0, 600}
 
@@ -225,12 +225,12 @@ def test_a_table_that_knows_no_transactions_is_named(owner: Database, snapshot: 
 
 
 @pytest.mark.parametrize(
-    ("changed", "said"), [({"name": "other"}, "no table DBS"), ({"user": "nobody"}, "denied"), ({"port": 1}, "connect")]
+    ("changed", "text"), [({"name": "other"}, "no table DBS"), ({"user": "nobody"}, "denied"), ({"port": 1}, "connect")]
 )
-def test_a_dump_that_fails_leaves_no_file(snapshot: Hive, tmp_path: Path, changed: dict[str, Any], said: str) -> None:
+def test_a_dump_that_fails_leaves_no_file(snapshot: Hive, tmp_path: Path, changed: dict[str, Any], text: str) -> None:
     done = snapshot("create", "--name", "one", *GO, **changed)
     assert done.returncode != 0
-    assert said in record(tmp_path)["error"]
+    assert text in record(tmp_path)["error"]
     assert [file.name for file in (tmp_path / "kept").iterdir()] == ["one.json"]
 
 
@@ -242,9 +242,9 @@ def test_requested_tls_is_not_skipped(reader: Database) -> None:
 
 
 def test_the_checks_read_it_without_a_program(reader: Database, tmp_path: Path) -> None:
-    found = read_database(replace(reader, bin_dir=str(tmp_path)), 30)
-    assert (found.failure, found.locks_read, len(found.rows)) == (None, False, len(COUNTED))
-    assert found.table_waits == TableWaits()
+    database_state = read_database(replace(reader, bin_dir=str(tmp_path)), 30)
+    assert (database_state.failure, database_state.locks_read, len(database_state.rows)) == (None, False, len(COUNTED))
+    assert database_state.table_waits == TableWaits()
     assert read_schema_versions(reader, 30) == ("4.0.0",)
     assert read_database(replace(reader, port=1), 30).failure == "error"
     assert read_database(replace(reader, user="nobody"), 30).failure == "ours"
@@ -259,7 +259,7 @@ def test_all_connections_are_counted_and_a_long_statement_is_seen_by_who_may(
         pool.submit(client.run, owner, "SELECT 'a token',\n\tsleep(14)", timeout_s=60)
         eventually(lambda: read_database_load(owner, 30).long_running == 1, 20)
         all_seen, own_seen = read_database_load(owner, 30), read_database_load(reader, 30)
-    assert [(one.user, one.sql) for one in all_seen.longest] == [(owner.user, "SELECT ?, sleep(14)")]
+    assert [(session.user, session.sql) for session in all_seen.longest] == [(owner.user, "SELECT ?, sleep(14)")]
     assert (own_seen.connections, own_seen.most_connections, own_seen.refused) == (2, 151, 0)
     assert (own_seen.clients, own_seen.longest) == ({"reader from 127.0.0.1": 1}, ())
     assert (all_seen.in_use, own_seen.in_use) == (True, None)

@@ -53,8 +53,12 @@ def sql(optional_lab: Lab, request: pytest.FixtureRequest, tmp_path: Path) -> It
 def snapshot(optional_lab: Lab, tmp_path: Path) -> Snapshot:
     real = servers.database_of(optional_lab)
     assert real.password
-    told = {"address": real.address, "port": real.port, "name": NAME, "password": {"file": real.password.file}}
-    hive = {"roles": {"metastore": {"hosts": ["here"], "port": 1}}, "database": told, "snapshot_dir": str(tmp_path)}
+    inventory = {"address": real.address, "port": real.port, "name": NAME, "password": {"file": real.password.file}}
+    hive = {
+        "roles": {"metastore": {"hosts": ["here"], "port": 1}},
+        "database": inventory,
+        "snapshot_dir": str(tmp_path),
+    }
     cluster = {"hosts": {"here": {"address": "127.0.0.1", "ssh": "none"}}, "components": {"hive": hive}}
     (file := tmp_path / "inventory.yaml").write_text(yaml.safe_dump({"version": 1, "clusters": {"dwh": cluster}}))
 
@@ -127,9 +131,9 @@ def test_the_metastore_schema_is_counted_and_restored(sql: Any, snapshot: Snapsh
         CREATE SCHEMA z; CREATE TABLE z."TBLS" AS SELECT 1 AS id; CREATE TABLE z."VERSION" AS SELECT 1 AS id;
     """)
     done = snapshot("create", "--name", "one")
-    said, kept = " ".join((done.stdout + done.stderr).split()), state(tmp_path)
+    output, kept = " ".join((done.stdout + done.stderr).split()), state(tmp_path)
     assert (kept["schema"], kept["rows"]["TBLS"], bool(kept["schema_version"])) == ('"Hive.Meta"', tables, True)
-    assert ("in public too" in said, "set the new database's `search_path`" in said) == (True, True)
+    assert ("in public too" in output, "set the new database's `search_path`" in output) == (True, True)
     assert kept["database"].endswith(f"/{NAME}")
     assert snapshot("drill").returncode == 0
 
@@ -152,8 +156,8 @@ def test_a_dump_of_a_wiped_database_does_not_push_out_the_last_full_one(
 ) -> None:
     assert [snapshot("create", "--name", name).returncode for name in ("older", "whole")] == [0, 0]
     sql('TRUNCATE "TBLS" CASCADE')
-    said = [snapshot("create", "--name", name) for name in ("one", "two")]
-    assert ["whole is held now" in " ".join((one.stdout + one.stderr).split()) for one in said] == [True, False]
+    output = [snapshot("create", "--name", name) for name in ("one", "two")]
+    assert ["whole is held now" in " ".join((item.stdout + item.stderr).split()) for item in output] == [True, False]
     for left in (["two", "whole"], ["two"]):
         assert snapshot("prune", "--keep", "1y", "--min-good", "1").returncode == 0
         assert sorted(file.stem for file in tmp_path.glob("*.pgdump")) == left
@@ -171,7 +175,7 @@ def test_the_last_dump_with_a_dropped_database_stays(sql: Any, snapshot: Snapsho
 
 
 @pytest.mark.parametrize(
-    ("damage", "says"),
+    ("damage", "text"),
     [
         ('DROP TABLE "TXNS" CASCADE', "transactional tables"),
         ('ALTER TABLE "SDS" DROP COLUMN "LOCATION"', "returns none of the requested tables"),
@@ -179,11 +183,11 @@ def test_the_last_dump_with_a_dropped_database_stays(sql: Any, snapshot: Snapsho
         ('TRUNCATE "COLUMNS_V2"', "lacks a row in COLUMNS_V2"),
     ],
 )
-def test_a_metastore_that_only_lists_names_proves_nothing(sql: Any, snapshot: Snapshot, damage: str, says: str) -> None:
+def test_a_metastore_that_only_lists_names_proves_nothing(sql: Any, snapshot: Snapshot, damage: str, text: str) -> None:
     sql(damage)
     snapshot("create", "--name", "one")
     done = snapshot("drill", "one")
-    assert (done.returncode, says in " ".join((done.stdout + done.stderr).split())) == (1, True)
+    assert (done.returncode, text in " ".join((done.stdout + done.stderr).split())) == (1, True)
 
 
 def test_a_hive_without_transactions_needs_no_tables_for_them(sql: Any, snapshot: Snapshot) -> None:
@@ -211,8 +215,8 @@ def test_a_stale_copy_of_the_tables_is_ignored(optional_lab: Lab, sql: Any) -> N
     """)
     stale = replace(servers.database_of(optional_lab), name=NAME)
     live = replace(stale, schema="hms")
-    assert [read_database(one, 60).schemas["hms"] for one in (stale, live)] == [False, True]
-    assert [read_database(one, 60).rows.keys() == {"TXNS"} for one in (stale, live)] == [True, False]
+    assert [read_database(item, 60).schemas["hms"] for item in (stale, live)] == [False, True]
+    assert [read_database(item, 60).rows.keys() == {"TXNS"} for item in (stale, live)] == [True, False]
     assert (read_schema_versions(live, 60) != ("1.2.0",), bool(read_counters(live, 60))) == (True, True)
 
 

@@ -30,5 +30,5 @@ pytestmark = [pytest.mark.lab("hive", "hdfs"), pytest.mark.thorough]
 
 @pytest.fixture(scope="module", params=["3.1", "2.3"])
 def optional_lab(request: pytest.FixtureRequest, home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
-    with own_lab("old", [f"hive={request.param}", "hdfs"], ["hive"], home=home, state_dir=new_state_dir()) as one:
-        yield one
+    with own_lab("old", [f"hive={request.param}", "hdfs"], ["hive"], home=home, state_dir=new_state_dir()) as lab:
+        yield lab

@@ -53,8 +53,8 @@ def test_msck_is_not_advised_for_a_directory_that_is_read_by_another_address(opt
         "ALTER TABLE t DROP PARTITION (p='b')",
         f"ALTER TABLE t ADD PARTITION (p='a') LOCATION '{far.web}/e/t/p=b'",
     )
-    said = tables(optional_bdops).stdout
-    assert ("partition_may_overlap" in said, "MSCK REPAIR" in said) == (True, False), said
+    output = tables(optional_bdops).stdout
+    assert ("partition_may_overlap" in output, "MSCK REPAIR" in output) == (True, False), output
     assert far.run("MSCK REPAIR TABLE t", "SELECT id FROM t") == [1, 1]
 
 
@@ -78,14 +78,14 @@ def test_a_partition_out_of_reach_does_not_hide_the_others(optional_bdops: Bdops
 
 
 @pytest.mark.parametrize(
-    ("fault", "cure", "says"),
+    ("fault", "cure", "text"),
     [
         ("-setSpaceQuota 100k /far", "-clrSpaceQuota /far", "full block"),
         ("-safemode enter", "-safemode leave", "safe mode"),
     ],
 )
 def test_a_compaction_that_hdfs_refuses(
-    optional_bdops: Bdops, optional_lab: Lab, far: Far, fault: str, cure: str, says: str
+    optional_bdops: Bdops, optional_lab: Lab, far: Far, fault: str, cure: str, text: str
 ) -> None:
     argv = two_deltas(far)
     hadoop(optional_lab, ADMIN, *fault.split())
@@ -95,5 +95,5 @@ def test_a_compaction_that_hdfs_refuses(
         hadoop(optional_lab, ADMIN, *cure.split())
     job = re.findall(r"jobs resume ([\w-]+)", failed.stderr)[0]
     assert optional_bdops("jobs", "resume", job, "--yes", timeout_s=300).returncode == 0
-    assert says in failed.stderr
+    assert text in failed.stderr
     assert far.run("SELECT id FROM t") == [1, 1]

@@ -35,8 +35,8 @@ def compacted(bdops: Bdops, *argv: str) -> tuple[int, str]:
 def test_the_deltas_of_one_write_are_merged(optional_bdops: Bdops, owner: Owner) -> None:
     owner.run(f"CREATE TABLE {owner.own('merged')} (id int) {FULL}", "INSERT OVERWRITE TABLE merged VALUES (1), (2)")
     owner.run(MERGE)
-    code, said = compacted(optional_bdops, "shop.merged", "--minor")
-    assert (code, "merged is compacted" in said) == (0, True), said
+    code, output = compacted(optional_bdops, "shop.merged", "--minor")
+    assert (code, "merged is compacted" in output) == (0, True), output
 
 
 def test_the_deltas_of_one_write_are_held_back(
@@ -49,8 +49,8 @@ def test_the_deltas_of_one_write_are_held_back(
         writing = beside.submit(other.execute, slow, deadline_s=180)
         eventually(lambda: "SHARED" in str(owner.server.execute("SHOW LOCKS held").rows), 60)
         owner.run("INSERT INTO held PARTITION (p=2) SELECT id FROM tiny UNION ALL SELECT id FROM orders WHERE id < 9")
-        code, said = compacted(optional_bdops, "shop.held", "--partition", "p=2")
-        assert (writing.done(), code, "none of the 2 deltas" in said) == (False, 7, True), said
+        code, output = compacted(optional_bdops, "shop.held", "--partition", "p=2")
+        assert (writing.done(), code, "none of the 2 deltas" in output) == (False, 7, True), output
 
 
 def test_an_aborted_delta_that_stays_is_not_left_behind(optional_bdops: Bdops, owner: Owner) -> None:
@@ -63,22 +63,22 @@ def test_an_aborted_delta_that_stays_is_not_left_behind(optional_bdops: Bdops, o
         )
     folder = servers.warehouse(owner.lab) / "managed" / "shop.db" / "undone"
     shutil.copytree(min(folder.glob("base_*")), folder / "delta_0000003_0000003_0000", dirs_exist_ok=True)
-    code, said = compacted(optional_bdops, "shop.undone")
-    assert (code, "undone is compacted" in said) == (0, False), said
+    code, output = compacted(optional_bdops, "shop.undone")
+    assert (code, "undone is compacted" in output) == (0, False), output
 
 
 def test_old_deltas_next_to_a_merged_one_need_no_compaction(optional_bdops: Bdops, owner: Owner) -> None:
     put(owner, "kept", "insert_only", "000000_0", loads=12).unlink()
     owner.run("ALTER TABLE kept DROP PARTITION (d!='1')", "ALTER TABLE kept SET TBLPROPERTIES ('no_cleanup'='true')")
-    code, said = compacted(optional_bdops, "shop.kept", "--partition", "d=1", "--minor")
-    assert (code, "Its old files stay" in said) == (0, True), said
-    told = optional_bdops("hive", "tables", "shop.kept", "--problems", "--files", "-o", "json").json["data"]
-    assert "NOT_COMPACTED" not in [one["rule"] for one in told["problems"]]
-    assert "files_wait_for_cleaner" in " ".join(told["notes"])
+    code, output = compacted(optional_bdops, "shop.kept", "--partition", "d=1", "--minor")
+    assert (code, "Its old files stay" in output) == (0, True), output
+    data = optional_bdops("hive", "tables", "shop.kept", "--problems", "--files", "-o", "json").json["data"]
+    assert "NOT_COMPACTED" not in [entry["rule"] for entry in data["problems"]]
+    assert "files_wait_for_cleaner" in " ".join(data["notes"])
 
 
 def test_loaded_files_need_a_major_compaction(optional_bdops: Bdops, owner: Owner) -> None:
     put(owner, "loaded", "default", "000000_0").unlink()
-    code, said = compacted(optional_bdops, "shop.loaded", "--partition", "d=1", "--minor")
-    assert (code, "without --minor" in said) == (7, True), said
+    code, output = compacted(optional_bdops, "shop.loaded", "--partition", "d=1", "--minor")
+    assert (code, "without --minor" in output) == (7, True), output
     assert compacted(optional_bdops, "shop.loaded", "--partition", "d=1")[0] == 0

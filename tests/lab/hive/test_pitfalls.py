@@ -132,19 +132,19 @@ def test_a_note_is_true(optional_bdops: Bdops, owner: Owner, query: str, wrong: 
         "INSERT INTO pit PARTITION (ds='20260105') "
         "VALUES (1, 'ab|c.e', '2026-01-05 10:00:00', NULL, 100), (2, '7', '2026-01-04 10:00:00', 'x', 1)",
     )
-    both = [f"SELECT {query.format(one)}" for one in (wrong, right)]
-    assert len({frozenset(owner.measured(one).rows) for one in both}) == 2
-    said = (optional_bdops("hive", "advise", one, "--database", "shop").stdout for one in both)
-    assert [words in one for one in said] == [True, False]
+    both = [f"SELECT {query.format(form)}" for form in (wrong, right)]
+    assert len({frozenset(owner.measured(form).rows) for form in both}) == 2
+    output = (optional_bdops("hive", "advise", form, "--database", "shop").stdout for form in both)
+    assert [words in form for form in output] == [True, False]
 
 
 @pytest.mark.parametrize(("value", "rows"), [("length({})", (1, 3)), ("concat({}, '|')", ("A|", "A  |"))])
 def test_a_char_loses_its_blanks(optional_bdops: Bdops, owner: Owner, value: str, rows: tuple[object, ...]) -> None:
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('pit')} (c char(3))", "INSERT INTO pit VALUES ('A ')")
-    both = [f"SELECT {value.format(one)} FROM pit" for one in ("c", "rpad(c, 3, ' ')")]
-    assert tuple(owner.measured(one).rows[0][0] for one in both) == rows
-    said = (optional_bdops("hive", "advise", one, "--database", "shop").stdout for one in both)
-    assert ["rpad(c, 3, ' ')" in one for one in said] == [True, False]
+    both = [f"SELECT {value.format(form)} FROM pit" for form in ("c", "rpad(c, 3, ' ')")]
+    assert tuple(owner.measured(form).rows[0][0] for form in both) == rows
+    output = (optional_bdops("hive", "advise", form, "--database", "shop").stdout for form in both)
+    assert ["rpad(c, 3, ' ')" in form for form in output] == [True, False]
 
 
 def test_the_size_of_a_computed_decimal_is_hives(owner: Owner) -> None:
@@ -159,8 +159,10 @@ def test_the_size_of_a_computed_decimal_is_hives(owner: Owner) -> None:
     (query,) = reading.queries_of(Statement(name="q", text=text, database="shop"))
     tables = {"shop.pit": Table(database="shop", name="pit", format="text", columns=columns)}
     ((_, select),) = lineage.selects(query, tables)
-    told = zip(select.tree.expressions, owner.server.execute("DESCRIBE pit_new").rows, strict=True)
-    sizes = ((one.sql(), row[1], f"decimal{decimals.size(select, one.this)}".replace(" ", "")) for one, row in told)
+    described = zip(select.tree.expressions, owner.server.execute("DESCRIBE pit_new").rows, strict=True)
+    sizes = (
+        (item.sql(), row[1], f"decimal{decimals.size(select, item.this)}".replace(" ", "")) for item, row in described
+    )
     assert not [size for size in sizes if size[1] != size[2]]
 
 

@@ -34,8 +34,8 @@ def test_the_copy_for_a_lookup_finds_an_old_date(real: Hive, owner: Owner, kind:
     rows = f"SELECT n, cast({day} AS {kind}) dt FROM {numbers(120_000)}"
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} STORED AS ORC AS {rows}")
     owner.own("printed_new")
-    (found,) = advised(real, "SELECT n FROM printed WHERE dt = '2026-01-05'").suggestions
-    owner.run(*found.problem.statements)
+    (suggestion,) = advised(real, "SELECT n FROM printed WHERE dt = '2026-01-05'").suggestions
+    owner.run(*suggestion.problem.statements)
     assert owner.measured("SELECT n FROM printed_new WHERE dt = '0001-01-01'").rows == ((77,),)
     assert not advised(real, "SELECT n FROM printed_new WHERE dt = '2026-01-05'").suggestions
 
@@ -88,7 +88,7 @@ def test_a_rewrite_keeps_the_rows(
     assert [sorted(owner.measured(form).rows) for form in forms] == [sorted(owner.measured(text).rows)] * is_rewritten
 
 
-def said(bdops: Bdops, *argv: str) -> str:
+def output_of(bdops: Bdops, *argv: str) -> str:
     done = bdops("hive", *argv, "--timeout", "60s", timeout_s=300)
     return " ".join((done.stdout + done.stderr).split())
 
@@ -115,7 +115,7 @@ def test_the_settings_of_a_script_decide_whether_an_index_is_safe(
     rows = f"SELECT n, cast(n AS {kind}) x FROM {numbers(120_000)}"
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} STORED AS {stored} AS {rows}")
     text = f"SET {setting}; SELECT n FROM shop.printed WHERE {condition}"
-    answer = said(optional_bdops, "advise", text, *["--prove"] * (stored == "ORC"))
+    answer = output_of(optional_bdops, "advise", text, *["--prove"] * (stored == "ORC"))
     assert (rule in answer) == is_advised, answer
 
 
@@ -125,13 +125,13 @@ def test_the_advice_to_keep_nulls_keeps_them(optional_bdops: Bdops, owner: Owner
         *(f"INSERT INTO printed VALUES {rows}" for rows in ("(1, NULL)", "(2, 1), (3, 2)")),
     )
     text = "SELECT id FROM shop.printed WHERE "
-    assert (safe := "(a <> 1 OR a IS NULL)") in said(optional_bdops, "advise", text + "a <> 1")
+    assert (safe := "(a <> 1 OR a IS NULL)") in output_of(optional_bdops, "advise", text + "a <> 1")
     assert sorted(owner.server.execute(text + safe).rows) == [(1,), (3,)]
     for lossy in ("NOT (a <=> 1)", "a IS DISTINCT FROM 1", "(1 <=> a) = false"):
         assert owner.server.execute(text + lossy).rows == ((3,),)
-        assert "always NULL" in said(optional_bdops, "advise", text + lossy)
+        assert "always NULL" in output_of(optional_bdops, "advise", text + lossy)
     for right in ("NOT (a <=> id)", "NOT (a <=> 1) OR a IS NULL", "NOT (a <=> NULL)"):
-        assert "always NULL" not in said(optional_bdops, "advise", text + right)
+        assert "always NULL" not in output_of(optional_bdops, "advise", text + right)
 
 
 def test_an_index_of_another_column_is_noted(optional_bdops: Bdops, owner: Owner) -> None:
@@ -141,7 +141,7 @@ def test_an_index_of_another_column_is_noted(optional_bdops: Bdops, owner: Owner
         "ALTER TABLE printed REPLACE COLUMNS (b int, a int)",
     )
     text = "SELECT * FROM shop.printed WHERE b = 1"
-    assert "read by position" in said(optional_bdops, "advise", text)
+    assert "read by position" in output_of(optional_bdops, "advise", text)
     rows = [owner.server.execute(text, conf={"hive.optimize.index.filter": on}).rows for on in ("true", "false")]
     assert rows == [(), ((1, 2),)]
 
@@ -164,16 +164,16 @@ def test_an_index_of_another_column_is_noted(optional_bdops: Bdops, owner: Owner
 def test_the_note_predicts_whether_msck_fails(
     optional_bdops: Bdops, owner: Owner, tmp_path: Path, key: str, value: str, fails: bool
 ) -> None:
-    for one in ("1", value):
-        (tmp_path / "t" / f"k={one}").mkdir(parents=True)
+    for item in ("1", value):
+        (tmp_path / "t" / f"k={item}").mkdir(parents=True)
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} (id int) PARTITIONED BY (k {key}) LOCATION '{tmp_path}/t'")
-    assert ("MSCK fails on" in said(optional_bdops, "tables", "shop.printed", "--problems", "--files")) == fails
+    assert ("MSCK fails on" in output_of(optional_bdops, "tables", "shop.printed", "--problems", "--files")) == fails
     with pytest.raises(StatementFailed) if fails else nullcontext():
         owner.run("MSCK REPAIR TABLE printed")
 
 
 @pytest.mark.parametrize(
-    ("stray", "says"),
+    ("stray", "text"),
     [
         ("a=1/rows", "1 file beside its partitions, which no query reads: a=1/rows."),
         ("a=1/b=1/rows", "1 file beside its partitions, which no query reads: a=1/b=1/rows."),
@@ -185,16 +185,16 @@ def test_the_note_predicts_whether_msck_fails(
     ],
 )
 def test_files_between_partition_levels_are_reported(
-    optional_bdops: Bdops, owner: Owner, tmp_path: Path, stray: str, says: str | None
+    optional_bdops: Bdops, owner: Owner, tmp_path: Path, stray: str, text: str | None
 ) -> None:
     (tmp_path / "a=1/b=1/c=1").mkdir(parents=True)
     (tmp_path / stray).mkdir() if stray.endswith("/") else (tmp_path / stray).write_text("1\n")
     keys = "PARTITIONED BY (a int, b int, c int)"
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} (id int) {keys} LOCATION '{tmp_path}'")
-    answer = said(optional_bdops, "tables", "shop.printed", "--problems", "--files")
-    assert (says or "") in answer
-    assert (f"MSCK fails on {stray.rstrip('/')}." in answer) == (says is not None), answer
-    if says is not None:
+    answer = output_of(optional_bdops, "tables", "shop.printed", "--problems", "--files")
+    assert (text or "") in answer
+    assert (f"MSCK fails on {stray.rstrip('/')}." in answer) == (text is not None), answer
+    if text is not None:
         with pytest.raises(StatementFailed):
             owner.run("MSCK REPAIR TABLE printed")
         owner.run(*re.findall(r"`(SET hive.msck[^`]*)`", answer))
@@ -209,7 +209,7 @@ def test_a_file_that_a_partition_reads_is_not_a_stray(optional_bdops: Bdops, own
         f"CREATE EXTERNAL TABLE {owner.own('printed')} (id int) PARTITIONED BY (a int, b int) LOCATION '{tmp_path}'",
         f"ALTER TABLE printed ADD PARTITION (a=1, b=1) LOCATION '{tmp_path}/a=1' PARTITION (a=2, b=1)",
     )
-    assert "no query reads" not in said(optional_bdops, "tables", "shop.printed", "--problems", "--files")
+    assert "no query reads" not in output_of(optional_bdops, "tables", "shop.printed", "--problems", "--files")
 
 
 def test_a_load_from_the_tables_own_directory_loses_it(optional_bdops: Bdops, owner: Owner, tmp_path: Path) -> None:
@@ -218,12 +218,12 @@ def test_a_load_from_the_tables_own_directory_loses_it(optional_bdops: Bdops, ow
         (folder / name).write_text("1\n")
     owner.run(f"CREATE EXTERNAL TABLE {owner.own('printed')} (id int) LOCATION '{folder}'")
     load = f"LOAD DATA INPATH '{folder}/new' OVERWRITE INTO TABLE shop.printed"
-    assert "Never OVERWRITE from the table's own directory" in said(optional_bdops, "advise", load)
+    assert "Never OVERWRITE from the table's own directory" in output_of(optional_bdops, "advise", load)
     with pytest.raises(StatementFailed) as failed:
         owner.run(load)
     assert not list(folder.iterdir())
     (log := tmp_path / "error.txt").write_text(failed.value.message)
-    assert "deleted the file" in said(optional_bdops, "log", str(log))
+    assert "deleted the file" in output_of(optional_bdops, "log", str(log))
 
 
 def test_no_alter_is_printed_for_a_partition_without_a_name(

@@ -29,11 +29,11 @@ def test_each_refusal_gets_its_cause(optional_bdops: Bdops, owner: Owner, tmp_pa
         "CREATE EXTERNAL TABLE u (id int, city string)",
         *(f"EXPLAIN {case['mended']}" for case in CASES if "mended" in case),
     )
-    told = [case for case in CASES if case["says"]]
-    (file := tmp_path / "refused.sql").write_text("".join(f"{case['sql']};\n" for case in told), encoding="utf-8")
+    cases = [case for case in CASES if case["says"]]
+    (file := tmp_path / "refused.sql").write_text("".join(f"{case['sql']};\n" for case in cases), encoding="utf-8")
     rows = optional_bdops("hive", "advise", "--file", str(file), "--database", "refused").stdout.splitlines()
     failed = [row for row in rows if row.startswith("refused.sql:")]
-    assert [row for row, case in zip(failed, told, strict=True) if case["says"] not in row] == []
+    assert [row for row, case in zip(failed, cases, strict=True) if case["says"] not in row] == []
 
 
 def test_hive_rejects_the_writes_that_bdops_predicts(owner: Owner) -> None:
@@ -71,7 +71,7 @@ def test_hive_lacks_each_foreign_function_and_takes_the_nearest(optional_bdops: 
     assert not {name for (name,) in owner.server.execute("SHOW FUNCTIONS").rows} & FOREIGN_FUNCTIONS.keys()
     days = ", ".join(f"current_date AS `{name}`" for name in ("day", "later", "earlier"))
     row = f"SELECT 1 a, 2 b, 3 c, 4 n, 'x' text, array(1) list, {days}"
-    for nearest in {one for examples in FOREIGN_FUNCTIONS.values() for one in examples.split(" or ")}:
+    for nearest in {form for examples in FOREIGN_FUNCTIONS.values() for form in examples.split(" or ")}:
         owner.run(f"EXPLAIN SELECT {nearest} FROM ({row}) t")
     done = optional_bdops("hive", "advise", "SELECT own_udf(id), now() FROM tiny", "--database", "shop")
     assert (done.returncode, "The closest is current_timestamp" in done.stderr) == (1, True), done.stderr

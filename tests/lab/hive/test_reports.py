@@ -81,8 +81,8 @@ def test_a_column_that_an_old_partition_lacks_is_null_there(optional_bdops: Bdop
     for query in (of_day("city", 1), of_day("*", 1), of_day("city", 2), of_day("renamed", 1), both):
         has_null = any(None in row for row in owner.server.execute(query).rows)
         assert has_null is (query in (of_day("city", 1), of_day("*", 1)))
-        said = optional_bdops("hive", "advise", query, "--database", "shop").stdout
-        assert ("may be wrong: read the notes" in " ".join(said.split())) is has_null, said
+        output = optional_bdops("hive", "advise", query, "--database", "shop").stdout
+        assert ("may be wrong: read the notes" in " ".join(output.split())) is has_null, output
 
 
 @pytest.mark.parametrize(("partition", "constant", "left"), [("dt", ", '1'", 1), ("dt='1'", "", 0)])
@@ -98,37 +98,38 @@ def test_a_dynamic_overwrite_without_rows_keeps_the_old_ones(
         insert,
     )
     assert len(owner.server.execute(f"SELECT id FROM {table}").rows) == left
-    said = " ".join(optional_bdops("hive", "advise", insert, "--database", "shop").stdout.split())
-    assert ("dynamic_overwrite_keeps_rows" in said) is bool(left), said
+    output = " ".join(optional_bdops("hive", "advise", insert, "--database", "shop").stdout.split())
+    assert ("dynamic_overwrite_keeps_rows" in output) is bool(left), output
 
 
 def test_a_new_column_without_cascade_gets_a_warning(optional_bdops: Bdops) -> None:
     alter = "ALTER TABLE events ADD COLUMNS (city string)"
-    said = [
-        optional_bdops("hive", "advise", one, "--database", "shop").stdout for one in (alter, f"{alter} CASCADE -- why")
+    output = [
+        optional_bdops("hive", "advise", form, "--database", "shop").stdout
+        for form in (alter, f"{alter} CASCADE -- why")
     ]
-    assert ["add_columns_without_cascade" in " ".join(one.split()) for one in said] == [True, False], said
+    assert ["add_columns_without_cascade" in " ".join(form.split()) for form in output] == [True, False], output
 
 
 def test_statistics_of_a_tiny_table_promise_no_gain(optional_bdops: Bdops, owner: Owner) -> None:
     table = owner.own("few")
     owner.run("SET hive.stats.autogather=false", f"CREATE EXTERNAL TABLE {table} (id int)")
     (warehouse.folder(owner.lab, table) / "rows.csv").write_text("1\n2\n")
-    said = optional_bdops("hive", "tables", f"shop.{table}", "--problems", "--files", "-v").stdout
-    assert ("STATISTICS" in said, "times fewer" in said) == (True, False), said
+    output = optional_bdops("hive", "tables", f"shop.{table}", "--problems", "--files", "-v").stdout
+    assert ("STATISTICS" in output, "times fewer" in output) == (True, False), output
 
 
 @pytest.mark.parametrize(("gap", "place"), [(" ", "1:26"), ("\n", "2:6")])
 def test_an_error_has_its_place_in_the_query(optional_bdops: Bdops, gap: str, place: str) -> None:
     done = optional_bdops("hive", "advise", f"SELECT id FROM tiny{gap}WHERE nowhere > 1", "--database", "shop")
-    said = " ".join(done.stderr.split())
-    assert (f"Line {place} " in said, "[at: nowhere > 1]" in said) == (True, True), said
+    output = " ".join(done.stderr.split())
+    assert (f"Line {place} " in output, "[at: nowhere > 1]" in output) == (True, True), output
 
 
 def test_an_error_after_a_substitution_has_its_text_and_no_position(optional_bdops: Bdops) -> None:
     done = optional_bdops("hive", "advise", "SELECT own_udf(id) FROM tiny WHERE nowhere > 1 ", "--database", "shop")
-    said = " ".join(done.stderr.split())
-    assert ("[at: nowhere > 1]" in said, "Line" in said.partition("stand-in")[2]) == (True, False), said
+    output = " ".join(done.stderr.split())
+    assert ("[at: nowhere > 1]" in output, "Line" in output.partition("stand-in")[2]) == (True, False), output
 
 
 def test_the_null_partition_sorts_after_all_dates(optional_bdops: Bdops, owner: Owner) -> None:
@@ -138,14 +139,14 @@ def test_the_null_partition_sorts_after_all_dates(optional_bdops: Bdops, owner: 
         f"INSERT INTO {table} PARTITION (ds) VALUES (1, '2026-01-01'), (2, NULL)",
     )
     wrong = ("ds >= '2026'", "ds <> '2025'", "ds NOT IN ('2025', '2024')", "NOT (ds = '2025')")
-    right = ("ds < '2027'", "ds BETWEEN '2026' AND '2027'", *(f"{one} AND ds <> '{NULL_PARTITION}'" for one in wrong))
-    asked = {f"SELECT ds, id FROM {table} WHERE {one}": one in wrong for one in (*wrong, *right)}
+    right = ("ds < '2027'", "ds BETWEEN '2026' AND '2027'", *(f"{form} AND ds <> '{NULL_PARTITION}'" for form in wrong))
+    asked = {f"SELECT ds, id FROM {table} WHERE {form}": form in wrong for form in (*wrong, *right)}
     asked |= {f"SELECT max(ds) FROM {table}": True, f"SELECT min(ds) FROM {table}": False}
     asked[f"SELECT a.ds FROM {table} a JOIN {table} b ON a.id = b.id WHERE a.ds > '2026' AND a.ds < '2027'"] = False
     for query, is_wrong in asked.items():
         has_it = any(row[0] == NULL_PARTITION for row in owner.server.execute(query).rows)
-        said = " ".join(optional_bdops("hive", "advise", query, "--database", "shop").stdout.split())
-        assert (has_it, "default_partition_as_string" in said) == (is_wrong, is_wrong), (query, said)
+        output = " ".join(optional_bdops("hive", "advise", query, "--database", "shop").stdout.split())
+        assert (has_it, "default_partition_as_string" in output) == (is_wrong, is_wrong), (query, output)
 
 
 def test_a_proof_names_the_functions_that_cannot_read_their_texts(optional_bdops: Bdops, owner: Owner) -> None:
@@ -159,9 +160,13 @@ def test_a_proof_names_the_functions_that_cannot_read_their_texts(optional_bdops
     asked = ("hive", "advise", f"SELECT {', '.join((*wrong, *right))} FROM {table} t", "--database", "shop")
     assert "conversion_needs_prove" in optional_bdops(*asked).stdout
     (query,) = optional_bdops(*asked, "--prove", "-o", "json", timeout_s=600).json["data"]["queries"]
-    told = [note for note in query["notes"] if "conversion_returns_null" in note]
-    assert {note.split("`")[1] for note in told} == {one.replace("t.day", "day") for one in wrong}, query
-    assert ("'99.99.9999'" in str(told), "31.01" in str(told), query["rows_may_be_wrong"]) == (True, False, True)
+    matching = [note for note in query["notes"] if "conversion_returns_null" in note]
+    assert {note.split("`")[1] for note in matching} == {form.replace("t.day", "day") for form in wrong}, query
+    assert ("'99.99.9999'" in str(matching), "31.01" in str(matching), query["rows_may_be_wrong"]) == (
+        True,
+        False,
+        True,
+    )
 
 
 def test_a_trial_of_a_function_doubts_only_rows_that_are_surely_used(real: Hive, owner: Owner) -> None:
@@ -174,9 +179,9 @@ def test_a_trial_of_a_function_doubts_only_rows_that_are_surely_used(real: Hive,
         ("cast(code AS int) FROM tiny WHERE country = 'de'", 1 << 30, "if the query's conditions exclude those rows"),
         ("cast(code AS int) FROM tiny", 10, "did not try `cast(code AS int)`: shop.tiny does not fit"),
     ):
-        found = advised(real, f"SELECT {rest}", most_bytes)
-        told = [words in note if words else note for note in found.notes if "`cast(" in note]
-        assert (told, found.may_be_wrong) == ([True] if words else [], False), found.notes
+        analysis = advised(real, f"SELECT {rest}", most_bytes)
+        matching = [words in note if words else note for note in analysis.notes if "`cast(" in note]
+        assert (matching, analysis.may_be_wrong) == ([True] if words else [], False), analysis.notes
 
 
 def test_an_insert_is_called_refused_only_where_hive_refuses_it(optional_bdops: Bdops, owner: Owner) -> None:
@@ -208,8 +213,8 @@ def test_an_insert_is_called_refused_only_where_hive_refuses_it(optional_bdops: 
 def test_doubted_rows_of_a_small_table_begin_the_summary(optional_bdops: Bdops) -> None:
     for sign, is_wrong in (("|", True), (",", False)):
         asked = ("hive", "advise", f"SELECT split(code, '{sign}') FROM tiny", "--database", "shop", "-o", "json")
-        told = optional_bdops(*asked).json["data"]
-        assert told["summary"].startswith("the rows of") is is_wrong
+        data = optional_bdops(*asked).json["data"]
+        assert data["summary"].startswith("the rows of") is is_wrong
 
 
 def test_a_load_of_the_lab_makes_a_dropped_table_again(owner: Owner) -> None:

@@ -15,7 +15,7 @@ from bdops.components.hive.settings import METASTORE
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support.hive.lab.acid import FULL, GO
-from tests.support.hive.lab.database import URL, ids, start_anew
+from tests.support.hive.lab.database import URL, ids, restart_with
 from tests.support.hive.lab.job_cases import PATIENT
 from tests.support.hive.lab.notes import noted
 
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.thorough
 UNUSED = "nobody is connected"
 SWAP = ("DROP TABLE back.report", "ALTER TABLE back.draft RENAME TO back.report")
 NEW = f"CREATE TABLE back.fresh (id int) {FULL}"
-NO_CHORES = {
+NO_HOUSEKEEPING = {
     "hive.compactor.worker.threads": "0",
     "hive.compactor.initiator.on": "false",
     "metastore.compactor.cleaner.on": "false",
@@ -68,15 +68,15 @@ def test_what_was_written_since_the_dump_is_found(
         servers.sql(lab, "CREATE DATABASE metastore_restored", "postgres")
         restore = ["--no-owner", "--dbname", "metastore_restored", str(tmp_path / "one.pgdump")]
         database.run(servers.database_of(lab), "pg_restore", restore, timeout_s=600)
-        start_anew(lab, NO_CHORES | restored)
+        restart_with(lab, NO_HOUSEKEEPING | restored)
 
         assert ids(lab, "SELECT id FROM back.acid") == [1]
-        said = noted(bdops, "back")
-        assert "back.acid has delta_0000002_0000002_0000" in said
-        assert "no query reads: d=2" in said
-        assert "back.months has m=1/delete_delta_0000002" in said
+        output = noted(bdops, "back")
+        assert "back.acid has delta_0000002_0000002_0000" in output
+        assert "no query reads: d=2" in output
+        assert "back.months has m=1/delete_delta_0000002" in output
         assert ids(lab, "SELECT id FROM back.packed") == []
-        assert "back.packed has base_0000002_v" in said
+        assert "back.packed has base_0000002_v" in output
         assert UNUSED in bdops("hive", "check", *PATIENT).stdout
         made = bdops(*snapshot, "--name", "two", timeout_s=600)
         assert UNUSED in made.stdout + made.stderr
@@ -90,16 +90,16 @@ def test_what_was_written_since_the_dump_is_found(
         shutil.move(tables / "fresh", tmp_path)
         ids(lab, NEW)
         shutil.copytree(tmp_path / "fresh", tables / "fresh", dirs_exist_ok=True)
-        mend = ("MSCK REPAIR TABLE back.fresh", "INSERT INTO back.fresh VALUES (6)")
-        assert ids(lab, *mend, "SELECT id FROM back.fresh") == [5, 6]
+        repair = ("MSCK REPAIR TABLE back.fresh", "INSERT INTO back.fresh VALUES (6)")
+        assert ids(lab, *repair, "SELECT id FROM back.fresh") == [5, 6]
         shutil.move(tables / "packed", tmp_path)
         shutil.copytree(tmp_path / "as-dumped", tables / "packed")
 
-        start_anew(lab, restored | {"metastore.housekeeping.threads.on": "true"})
+        restart_with(lab, restored | {"metastore.housekeeping.threads.on": "true"})
         for name, rows in {"acid": [1, 2], "fresh": [5, 6], "packed": [7, 8]}.items():
             compact(name)
             assert ids(lab, f"SELECT id FROM back.{name}") == rows
     finally:
-        start_anew(lab, {})
+        restart_with(lab, {})
         servers.sql(lab, "DROP DATABASE IF EXISTS metastore_restored", "postgres")
         ids(lab, "DROP DATABASE back CASCADE")

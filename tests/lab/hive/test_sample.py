@@ -19,10 +19,10 @@ QUOTED = "ROW FORMAT SERDE 'org.apache.hadoop.hive.serde2.OpenCSVSerde'"
 
 
 def noted(bdops: Bdops, pattern: str) -> str:
-    told = bdops("hive", "tables", pattern, "--problems", "--sample", "-o", "json").json["data"]
-    assert all("transactional" in why for why in told["not_sampled"].values())
-    assert not (told["problems"] and "Hive cannot read" in " ".join(told["notes"]))
-    return " ".join(note for note in told["notes"] if note.startswith(("in the first", "Hive cannot read")))
+    data = bdops("hive", "tables", pattern, "--problems", "--sample", "-o", "json").json["data"]
+    assert all("transactional" in why for why in data["not_sampled"].values())
+    assert not (data["problems"] and "Hive cannot read" in " ".join(data["notes"]))
+    return " ".join(note for note in data["notes"] if note.startswith(("in the first", "Hive cannot read")))
 
 
 @pytest.mark.parametrize(
@@ -86,8 +86,8 @@ def test_the_largest_number_is_the_last_partition_and_its_error_has_no_value(
     )
     assert not noted(optional_bdops, "shop.misfit")
     (warehouse.folder(owner.lab, "misfit") / "k=12" / "rows").write_text("hunter22,bob\n")
-    said = noted(optional_bdops, "shop.misfit")
-    assert ("cannot read shop.misfit k=12" in said, "hunter22" in said) == (True, False)
+    output = noted(optional_bdops, "shop.misfit")
+    assert ("cannot read shop.misfit k=12" in output, "hunter22" in output) == (True, False)
 
 
 def test_a_table_that_is_not_read_is_named(optional_bdops: Bdops, owner: Owner) -> None:
@@ -107,5 +107,5 @@ def test_a_partition_with_a_blank_in_its_name_is_listed_and_read(optional_bdops:
     (folder / "_temporary").mkdir()
     for name in ("rows", "_temporary/rows"):
         (folder / name).write_text("one\n")
-    said = " ".join(optional_bdops("hive", "tables", "shop.misfit", "--problems", "--sample").stdout.split())
-    assert ("id read only as NULL" in said, "1 unfinished write with" in said) == (True, True), said
+    output = " ".join(optional_bdops("hive", "tables", "shop.misfit", "--problems", "--sample").stdout.split())
+    assert ("id read only as NULL" in output, "1 unfinished write with" in output) == (True, True), output

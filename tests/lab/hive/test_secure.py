@@ -40,19 +40,19 @@ class Site:
     home: Path
     file: Path
 
-    def bdops(self, *argv: str, every: Mapping[str, Any] = {}, one: Mapping[str, Any] = {}) -> Ran:
-        told = yaml.safe_load(self.lab.inventory.read_text())
-        hive = told["clusters"][self.lab.name]["components"]["hive"]
+    def bdops(self, *argv: str, every: Mapping[str, Any] = {}, overrides: Mapping[str, Any] = {}) -> Ran:
+        inventory = yaml.safe_load(self.lab.inventory.read_text())
+        hive = inventory["clusters"][self.lab.name]["components"]["hive"]
         hive.update(every)
-        hive["instances"][HOST].update(one)
-        self.file.write_text(yaml.safe_dump(told))
+        hive["instances"][HOST].update(overrides)
+        self.file.write_text(yaml.safe_dump(inventory))
         return against(self.lab, *argv, "--timeout", "20s", home=self.home, BDOPS_INVENTORY=str(self.file))
 
-    def server(self, **one: Any) -> dict[str, Any]:
-        rows = self.bdops("hive", "status", "-o", "json", one=one).json["data"]["servers"]
+    def server(self, **overrides: Any) -> dict[str, Any]:
+        rows = self.bdops("hive", "status", "-o", "json", overrides=overrides).json["data"]["servers"]
         return next(row for row in rows if row["server"].startswith(HOST))
 
-    def all_works(self, **one: Any) -> None:
+    def all_works(self, **overrides: Any) -> None:
         for argv in (
             ("hive", "check"),
             ("hive", "status"),
@@ -64,22 +64,24 @@ class Site:
         ):
             # The first HiveServer2 that answers gives the advice.
             first = {"roles": {"metastore": {"hosts": ["node1"]}, SERVER: {"hosts": [HOST]}}, "instances": self._two()}
-            done = self.bdops(*argv, every=first if "advise" in argv else {}, one=one)
+            done = self.bdops(*argv, every=first if "advise" in argv else {}, overrides=overrides)
             assert done.returncode == 0, (argv, done.stdout, done.stderr)
 
     def _two(self) -> dict[str, Any]:
         return {host: own for host, own in servers.inventory(self.lab)["instances"].items() if host in ("node1", HOST)}
 
-    def is_told(self, said: str, **one: Any) -> None:
-        row = self.server(**one)
-        assert (row["state"], said in row["why"]) == ("unknown", True), row
+    def expect_error(self, text: str, **overrides: Any) -> None:
+        row = self.server(**overrides)
+        assert (row["state"], text in row["why"]) == ("unknown", True), row
 
     @contextmanager
-    def changed(self, settings: Mapping[str, object], eventually: Callable[..., Any], **one: Any) -> Iterator[None]:
+    def changed(
+        self, settings: Mapping[str, object], eventually: Callable[..., Any], **overrides: Any
+    ) -> Iterator[None]:
         """The HiveServer2 on HOST with these settings too; `one` is what the inventory must then say."""
         self.restart(settings)
         try:
-            eventually(lambda: _is_ready(self.server(**one), one), servers.START_S)
+            eventually(lambda: _is_ready(self.server(**overrides), overrides), servers.START_S)
             yield
         finally:
             self.restart({})
@@ -91,8 +93,8 @@ class Site:
         self.lab.start(SERVER, HOST)
 
 
-def _is_ready(row: Mapping[str, Any], one: Mapping[str, Any]) -> bool:
-    has_web = one.get("web_port", True) is not None
+def _is_ready(row: Mapping[str, Any], overrides: Mapping[str, Any]) -> bool:
+    has_web = overrides.get("web_port", True) is not None
     return row["state"] == "serves" and row["registered"] is not False and not (has_web and row["why"])
 
 
@@ -148,13 +150,13 @@ def test_a_proof_and_a_compaction_go_through(site: Site) -> None:
         server.execute(
             "INSERT OVERWRITE TABLE many SELECT pos, pos % 7 FROM (SELECT posexplode(split(space(200000), ''))) t"
         )
-    for argv, said in (
+    for argv, text in (
         (("advise", "SELECT sum(kind) FROM many WHERE id + 1 = 6", "--prove"), "results equal"),
         (("compact", "deltas"), "is compacted"),
     ):
         done = against(site.lab, "hive", *argv, "--yes", "--timeout", "30s", home=site.home, timeout_s=300)
         print(done.stdout)
-        assert said in done.stdout + done.stderr, (argv, done.stdout, done.stderr)
+        assert text in done.stdout + done.stderr, (argv, done.stdout, done.stderr)
 
 
 def test_a_query_is_killed(site: Site, eventually: Callable[..., Any]) -> None:
@@ -222,9 +224,9 @@ def wrong_logins(lab: Lab) -> list[tuple[dict[str, Any], str]]:
 
 
 def test_a_wrong_login_is_reported_and_no_server_counts_as_down(site: Site) -> None:
-    for wrong, said in wrong_logins(site.lab):
+    for wrong, text in wrong_logins(site.lab):
         checked = site.bdops("hive", "check", "-v", every=wrong)
-        assert (checked.returncode, said in " ".join(checked.stdout.split())) == (3, True), (wrong, checked.stdout)
+        assert (checked.returncode, text in " ".join(checked.stdout.split())) == (3, True), (wrong, checked.stdout)
         assert "/rack:" not in checked.stdout
         assert "UNKNOWN" in site.bdops("hive", "can-stop", "node3", every=wrong).stdout
 
@@ -247,10 +249,10 @@ def test_over_http(site: Site, eventually: Callable[..., Any]) -> None:
     settings = {"hive.server2.transport.mode": "http", "hive.server2.thrift.http.port": port}
     with site.changed(settings, eventually, port=port, http_path="cliservice"):
         site.all_works(port=port, http_path="cliservice")
-        site.is_told("set `http_path`", port=port)
-        site.is_told("set `http_path`", port=port, auth="nosasl")
-        site.is_told("see `http_path`", port=port, http_path="other")
-        site.is_told("HTTP 401", port=port, http_path="cliservice", auth="plain", user="nobody")
+        site.expect_error("set `http_path`", port=port)
+        site.expect_error("set `http_path`", port=port, auth="nosasl")
+        site.expect_error("see `http_path`", port=port, http_path="other")
+        site.expect_error("HTTP 401", port=port, http_path="cliservice", auth="plain", user="nobody")
 
 
 def test_without_sasl_and_without_a_web_port(site: Site, eventually: Callable[..., Any]) -> None:
@@ -258,11 +260,11 @@ def test_without_sasl_and_without_a_web_port(site: Site, eventually: Callable[..
         pytest.skip("its metastores would let no such server in")
     settings = {"hive.server2.authentication": "NOSASL", "hive.server2.webui.port": 0}
     with site.changed(settings, eventually, auth="nosasl", web_port=None):
-        checked = site.bdops("hive", "check", one={"auth": "nosasl", "web_port": None})
+        checked = site.bdops("hive", "check", overrides={"auth": "nosasl", "web_port": None})
         assert (checked.returncode, "names no `web_port`" in checked.stdout) == (3, True), checked.stdout
         assert site.server(auth="nosasl")["state"] == "serves"
-        site.is_told("set `auth: nosasl`")
-        site.is_told("set `auth: nosasl`", http_path="cliservice")
+        site.expect_error("set `auth: nosasl`")
+        site.expect_error("set `auth: nosasl`", http_path="cliservice")
 
 
 def test_a_password_with_do_as(site: Site, eventually: Callable[..., Any]) -> None:
@@ -275,7 +277,7 @@ def test_a_password_with_do_as(site: Site, eventually: Callable[..., Any]) -> No
     password = {"file": str(security.password_file(site.lab, security.OPERATOR))}
     with site.changed(settings, eventually, auth="plain", user=security.OPERATOR, password=password):
         site.all_works(auth="plain", user=security.OPERATOR, password=password)
-        site.is_told("the login of nobody failed", auth="plain", user="nobody")
+        site.expect_error("the login of nobody failed", auth="plain", user="nobody")
 
 
 @pytest.mark.parametrize("qop", ["auth", "auth-int"])

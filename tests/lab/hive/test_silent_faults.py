@@ -24,7 +24,7 @@ from bdops.lab.lab import Lab
 from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 from tests.support.hive.lab.acid import FULL
-from tests.support.hive.lab.database import URL, checked, ids, start_anew
+from tests.support.hive.lab.database import URL, checked, ids, restart_with
 from tests.support.hive.lab.job_cases import PATIENT
 from tests.support.hive.lab.notes import noted
 from tests.support.hive.lab.session import Owner, owner
@@ -49,13 +49,13 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("said", FAULTS)
-def test_a_database_that_answers_and_cannot_be_written_to(owner: Owner, said: str) -> None:
-    fault, cure = FAULTS[said]
+@pytest.mark.parametrize("text", FAULTS)
+def test_a_database_that_answers_and_cannot_be_written_to(owner: Owner, text: str) -> None:
+    fault, cure = FAULTS[text]
     owner.run(f"CREATE TABLE {owner.own('counted')} (id int) {FULL}", "INSERT INTO counted VALUES (1)")
     servers.sql(owner.lab, fault)
     try:
-        assert {said in one.detail for one in checked(owner.lab, "HIVE_DATABASE").objects} == {True}
+        assert {text in finding.detail for finding in checked(owner.lab, "HIVE_DATABASE").objects} == {True}
     finally:
         servers.sql(owner.lab, cure)
     well = checked(owner.lab, "HIVE_DATABASE")
@@ -69,7 +69,7 @@ def test_a_metastore_that_would_not_start_again_may_not_stop(
     optional_lab: Lab, optional_bdops: Bdops, versions: str, starts: bool
 ) -> None:
     def write(*rows: str) -> None:
-        new = (f"""INSERT INTO "VERSION" VALUES ({id}, '{one}', '');""" for id, one in enumerate(rows, 1))
+        new = (f"""INSERT INTO "VERSION" VALUES ({id}, '{value}', '');""" for id, value in enumerate(rows, 1))
         servers.sql(optional_lab, 'DELETE FROM "VERSION";' + "".join(new))
 
     write(*versions.split())
@@ -106,10 +106,10 @@ def test_a_site_file_that_was_broken_since_the_start(optional_lab: Lab, optional
 def test_a_job_sees_a_site_file_that_breaks_while_it_runs(optional_lab: Lab) -> None:
     path = servers.conf_dir(optional_lab, SERVER, "node4") / "hive-site.xml"
     with SshPool() as pool:
-        actor = HiveDriver(optional_lab.deployment("hive"), pool)
+        driver = HiveDriver(optional_lab.deployment("hive"), pool)
 
         def file() -> SiteFile:
-            return next(file for file in actor.read(timeout_s=30).site_files or () if file.path == str(path))
+            return next(file for file in driver.read(timeout_s=30).site_files or () if file.path == str(path))
 
         try:
             path.unlink()
@@ -152,7 +152,7 @@ def test_a_role_that_got_the_tables_and_not_their_sequences(optional_lab: Lab) -
     servers.sql(lab, f"CREATE ROLE moved LOGIN PASSWORD '{security.password(lab, servers.USER)}'")
     try:
         servers.sql(lab, "GRANT ALL ON ALL TABLES IN SCHEMA public TO moved")
-        start_anew(lab, {USER: "moved"})
+        restart_with(lab, {USER: "moved"})
         assert 'USAGE ON "TXNS_TXN_ID_seq"' in checked(lab, "HIVE_DATABASE").summary
         with pytest.raises(StatementFailed):
             ids(lab, "CREATE TABLE default.denied (id int)")
@@ -162,7 +162,7 @@ def test_a_role_that_got_the_tables_and_not_their_sequences(optional_lab: Lab) -
             servers.sql(lab, f"REVOKE {right} FROM moved")
             assert right in checked(lab, "HIVE_DATABASE").summary
     finally:
-        start_anew(lab, {})
+        restart_with(lab, {})
         servers.sql(lab, "DROP OWNED BY moved; DROP ROLE moved")
 
 
@@ -201,9 +201,9 @@ def test_servers_with_another_database_and_another_zone(optional_lab: Lab, tmp_p
             servers.write_site(lab, role, host, changed)
             lab.start(role, host)
             servers.await_serving(lab, role, [host])
-        found = {one.object: one.detail for one in checked(lab, "HIVE_SERVERS_DIFFER").objects}
-        assert "lacks transaction" in found.pop(servers.instance(lab, METASTORE, "node2").name)
-        assert {*found} == {cluster.ZONE, cluster.WAREHOUSES[1]}
+        details = {finding.object: finding.detail for finding in checked(lab, "HIVE_SERVERS_DIFFER").objects}
+        assert "lacks transaction" in details.pop(servers.instance(lab, METASTORE, "node2").name)
+        assert {*details} == {cluster.ZONE, cluster.WAREHOUSES[1]}
     finally:
-        start_anew(lab, {})
+        restart_with(lab, {})
         servers.sql(lab, "DROP DATABASE IF EXISTS metastore_copy", "postgres")

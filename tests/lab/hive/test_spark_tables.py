@@ -16,14 +16,14 @@ SOURCES = "'spark.sql.sources"
 
 
 @pytest.mark.parametrize(
-    ("properties", "found"),
+    ("properties", "expected"),
     [
         (f"{SOURCES}.provider'='PARQUET'", [("SMALL_FILES", [])]),
         (f"{SOURCES}.provider'='parquet', {SOURCES}.schema.numBuckets'='200'", []),
         (f"{SOURCES}.provider'='hudi'", []),
     ],
 )
-def test_small_files_are_found(optional_bdops: Bdops, owner: Owner, properties: str, found: list[object]) -> None:
+def test_small_files_are_found(optional_bdops: Bdops, owner: Owner, properties: str, expected: list[object]) -> None:
     stored = f"PARTITIONED BY (ds string) STORED AS PARQUET TBLPROPERTIES ({properties})"
     owner.run(
         f"CREATE EXTERNAL TABLE {owner.own('sparked')} (id int) {stored}",
@@ -32,11 +32,11 @@ def test_small_files_are_found(optional_bdops: Bdops, owner: Owner, properties: 
     [first] = warehouse.folder(owner.lab, "sparked").glob("ds=1/0*")
     for n in range(199):
         first.with_name(f"part-{n}.parquet").write_bytes(first.read_bytes())
-    told = optional_bdops("hive", "tables", "shop.sparked", "--problems", "--sample", "-o", "json").json["data"]
-    assert [(one["rule"], one["statements"]) for one in told["problems"]] == found
-    assert not told["notes"]
+    data = optional_bdops("hive", "tables", "shop.sparked", "--problems", "--sample", "-o", "json").json["data"]
+    assert [(entry["rule"], entry["statements"]) for entry in data["problems"]] == expected
+    assert not data["notes"]
     advice = optional_bdops("hive", "advise", "SELECT sum(id) FROM shop.sparked WHERE ds='1'").stdout
-    assert ("repartition" in advice) is bool(found)
+    assert ("repartition" in advice) is bool(expected)
 
 
 def test_a_placeholder_is_named(optional_bdops: Bdops, owner: Owner) -> None:

@@ -33,7 +33,7 @@ def test_a_minor_compaction_merges_the_deltas_and_writes_no_base(optional_lab: L
         done = optional_bdops("hive", "compact", "few_deltas", "--minor", "--yes", *PATIENT, timeout_s=300)
         assert done.returncode == 0, done.stderr
         # A delta is named by its first and its last write: delta_0000001_0000002_v0000042.
-        names = [one.name.split("_") for one in (hive.warehouse(optional_lab) / "managed" / "few_deltas").iterdir()]
+        names = [path.name.split("_") for path in (hive.warehouse(optional_lab) / "managed" / "few_deltas").iterdir()]
         assert [name for name in names if name[0] == "base"] == []
         assert sum(name[0] == "delta" and name[1] != name[2] for name in names) == 1, names
         assert sorted(server.execute("SELECT id FROM few_deltas").rows) == [(1,), (2,)]
@@ -44,19 +44,19 @@ def test_a_proof_is_reported_in_json(optional_bdops: Bdops) -> None:
     done = optional_bdops(*argv, "--timeout", "120s", timeout_s=600)
     assert done.returncode == 0, done.stdout + done.stderr
     data = done.json["data"]
-    (finding,) = (one for one in data["findings"] if one["rule"] == "HIDDEN_FILTER")
+    (finding,) = (entry for entry in data["findings"] if entry["rule"] == "HIDDEN_FILTER")
     proof = finding["proof"]
     assert (proof["verdict"], proof["equal"]) == ("proved", True), proof
     assert proof["old"]["rows"] >= 2 * proof["new"]["rows"], proof
     assert finding["statements"]
-    assert [one["not_proved"] for one in data["queries"]] == [None]
+    assert [entry["not_proved"] for entry in data["queries"]] == [None]
 
 
 def test_no_proof_runs_inside_hiveserver2_unless_the_inventory_allows_it(
     optional_lab: Lab, optional_bdops: Bdops, tmp_path: Path
 ) -> None:
-    told = optional_lab.inventory.read_text().replace("prove_in_local_mode: true", "prove_in_local_mode: false")
-    (file := tmp_path / "inventory.yaml").write_text(told)
+    inventory = optional_lab.inventory.read_text().replace("prove_in_local_mode: true", "prove_in_local_mode: false")
+    (file := tmp_path / "inventory.yaml").write_text(inventory)
     argv = ("hive", "advise", BAD["HIDDEN_FILTER"], "--database", "shop", *PATIENT)
     refused = optional_bdops(*argv, "--prove", BDOPS_INVENTORY=str(file), timeout_s=300)
     assert (refused.returncode, "tez.local.mode" in refused.stderr) == (5, True), refused.stderr

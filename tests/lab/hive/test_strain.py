@@ -28,14 +28,14 @@ pytestmark = pytest.mark.thorough
 
 
 def test_a_server_that_does_nothing_but_collect_garbage(optional_lab: Lab, eventually) -> None:
-    one, ended = servers.instance(optional_lab, SERVER, "node4"), threading.Event()
+    instance, ended = servers.instance(optional_lab, SERVER, "node4"), threading.Event()
 
     def collect() -> None:
-        with Server(one, timeout_s=300) as server:
+        with Server(instance, timeout_s=300) as server:
             while not ended.is_set():
                 server.execute("SELECT reflect('java.lang.System', 'gc') FROM (SELECT explode(array(1, 2, 3, 4))) t")
 
-    eventually(lambda: read_web(one, 30, ("metrics",))["metrics"].uptime_s > STARTED_S, 2 * STARTED_S)
+    eventually(lambda: read_web(instance, 30, ("metrics",))["metrics"].uptime_s > STARTED_S, 2 * STARTED_S)
     assert checked(optional_lab, "HIVE_HEAP").severity is Severity.OK
     with ThreadPoolExecutor(1) as beside:
         collecting = beside.submit(collect)
@@ -57,8 +57,10 @@ def test_ddl_mistakes_are_not_server_failures(owner: Owner) -> None:
     ):
         with pytest.raises(StatementFailed):
             owner.run(sql)
-    found = checked(owner.lab, "HIVE_QUERIES_FAILING")
-    assert (found.severity, "hive.failures.recent" in found.causes) == (Severity.OK, False), found.summary
+    check_result = checked(owner.lab, "HIVE_QUERIES_FAILING")
+    assert (check_result.severity, "hive.failures.recent" in check_result.causes) == (Severity.OK, False), (
+        check_result.summary
+    )
 
 
 def test_the_transaction_that_blocks_the_cleaner_is_named_by_id(owner: Owner, eventually) -> None:
@@ -75,6 +77,6 @@ def test_the_transaction_that_blocks_the_cleaner_is_named_by_id(owner: Owner, ev
             state = eventually(waiting, 240)
         finally:
             metastore.call("abort_txn", thrift_types().AbortTxnRequest(id))
-    (one,) = (c for c in state.compactions if c.table == f"shop.{table}")
-    assert one.cleaned_after > id
-    assert f"transaction {id} of reader" in render_all(diagnose_cleaner(state, one))[0].text
+    (compaction,) = (c for c in state.compactions if c.table == f"shop.{table}")
+    assert compaction.cleaned_after > id
+    assert f"transaction {id} of reader" in render_all(diagnose_cleaner(state, compaction))[0].text

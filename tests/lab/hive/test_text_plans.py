@@ -65,8 +65,8 @@ def test_a_table_without_statistics_gets_the_notes_of_the_plan_that_runs(real: H
     )
     assert "not optimized" in json.loads(owner.measured(f"EXPLAIN FORMATTED {ORPHANS}").rows[0][0])["cboInfo"]
     assert (1,) not in owner.measured(ORPHANS).rows
-    for text, words, is_said in QUERIES:
-        assert (words in printed(hive, text, "shop")) is is_said, text
+    for text, words, is_expected in QUERIES:
+        assert (words in printed(hive, text, "shop")) is is_expected, text
         assert advised(real, text).files
     for text in NEED_THE_OPTIMIZER:
         assert advised(hive, text).files

@@ -56,7 +56,7 @@ def test_the_holder_of_a_lock_is_named_and_not_who_waits(owner: Owner, eventuall
     ]
     waiter, holder = sorted(running, key=lambda query: query.sql)
     (lock,) = (lock for lock in state.locks if lock.table == "shop.held" and not lock.waits)
-    (transaction,) = (one for one in state.transactions.oldest if one.id == lock.transaction)
+    (transaction,) = (item for item in state.transactions.oldest if item.id == lock.transaction)
     assert f"kill {holder.id}" in str(diagnose_transaction(state, transaction)[0].render().command)
     waiting = diagnose_lock_wait(state, waiter)
     assert waiting
@@ -81,8 +81,8 @@ def test_an_unknown_delta_is_seen_in_a_partition_with_its_own_location(optional_
     owner.run(*(f"INSERT INTO apart PARTITION (p={p}) VALUES (1)" for p in (1, 2)))
     (usual,) = servers.warehouse(owner.lab).glob("*/shop.db/apart/p=1")
     own = shutil.copytree(usual, usual.with_name("own"))
-    told = owner.server.execute("DESCRIBE FORMATTED apart").rows
-    (top,) = (row[1] for row in told if row[0].startswith("Location"))
+    described = owner.server.execute("DESCRIBE FORMATTED apart").rows
+    (top,) = (row[1] for row in described if row[0].startswith("Location"))
     owner.run(f"ALTER TABLE apart PARTITION (p=1) SET LOCATION '{top}/own'")
     look = ("hive", "tables", "shop.apart", "--problems", "--files", "-o", "json")
     assert "unknown_write_ids" not in optional_bdops(*look).stdout
@@ -93,8 +93,8 @@ def test_an_unknown_delta_is_seen_in_a_partition_with_its_own_location(optional_
         owner.run(f"ALTER TABLE apart ADD PARTITION (p={p})")
         own.with_name(f"p={p}").rename(own.with_name(f"own{p}"))
         owner.run(f"ALTER TABLE apart PARTITION (p={p}) SET LOCATION '{top}/own{p}'")
-    said = optional_bdops(*look).stdout
-    assert ("not all partitions of shop.apart" in said, "was not listed" in said) == (True, False)
+    output = optional_bdops(*look).stdout
+    assert ("not all partitions of shop.apart" in output, "was not listed" in output) == (True, False)
 
 
 def test_the_note_brings_back_the_rows_of_a_copied_table(optional_bdops: Bdops, owner: Owner) -> None:
@@ -126,9 +126,9 @@ def test_files_that_wait_for_the_cleaner_are_not_compacted_again(optional_bdops:
     put(owner, "uncleaned", "default", "000000_0", loads=12).unlink()
     owner.run("ALTER TABLE uncleaned DROP PARTITION (d!='1')", f"ALTER TABLE uncleaned {NO_CLEANER}")
     assert optional_bdops("hive", "compact", "shop.uncleaned", "--partition", "d=1", *GO, timeout_s=300).returncode == 0
-    told = optional_bdops("hive", "tables", "shop.uncleaned", "--problems", "--files", "-o", "json").json["data"]
-    assert "NOT_COMPACTED" not in [one["rule"] for one in told["problems"]]
-    (note,) = told["notes"]
+    data = optional_bdops("hive", "tables", "shop.uncleaned", "--problems", "--files", "-o", "json").json["data"]
+    assert "NOT_COMPACTED" not in [entry["rule"] for entry in data["problems"]]
+    (note,) = data["notes"]
     assert "files_wait_for_cleaner" in note
 
 
@@ -145,7 +145,7 @@ def test_a_compaction_that_only_the_cleaner_refuses_has_not_failed(
             for compaction in read_state(deployment, timeout_s=30).compactions or ()
         ]
 
-    deployment, said = owner.lab.deployment("hive"), list[str]()
+    deployment, messages = owner.lab.deployment("hive"), list[str]()
     owner.run(f"CREATE TABLE {owner.own('unswept')} (id int) PARTITIONED BY (unswept int) {FULL}")
     owner.run(*["INSERT INTO unswept VALUES (1, 1)"] * 2)
     if of_partition:  # Only the metastore's API can set it.
@@ -153,9 +153,9 @@ def test_a_compaction_that_only_the_cleaner_refuses_has_not_failed(
         servers.sql(owner.lab, f'INSERT INTO "PARTITION_PARAMS" {row}')
     else:
         owner.run(f"ALTER TABLE unswept {NO_CLEANER}")
-    context: Any = SimpleNamespace(wait=until_refused, say=said.append, waiting=print, pause_if_due=lambda: None)
+    context: Any = SimpleNamespace(wait=until_refused, say=messages.append, waiting=print, pause_if_due=lambda: None)
     maintenance.compact(deployment, maintenance.Compact(table="shop.unswept", partition="unswept=1"), context)
-    assert "is compacted" in said[-1]
+    assert "is compacted" in messages[-1]
     assert [*servers.warehouse(owner.lab).glob("managed/shop.db/unswept/*/base_*")]
 
 
@@ -204,11 +204,11 @@ def test_an_update_while_files_are_lost_doubles_a_row(optional_bdops: Bdops, own
     home = servers.warehouse(owner.lab) / "managed/shop.db/lost"
     owner.run(f"CREATE TABLE {owner.own('lost')} (id int, v int) {FULL}", "INSERT INTO lost VALUES (1, 0)")
     owner.run("UPDATE lost SET v = 1")
-    saved = [shutil.move(one, tmp_path) for one in home.glob("*delta_0000002*")]
+    saved = [shutil.move(path, tmp_path) for path in home.glob("*delta_0000002*")]
     assert "Stop its writers first" in notes_on(optional_bdops, "lost")
     owner.run("UPDATE lost SET v = v + 10")
-    for one in saved:
-        shutil.move(one, home)
+    for path in saved:
+        shutil.move(path, home)
     assert fetched(owner, "lost") == [(1, 1), (1, 10)]
 
 
@@ -243,10 +243,10 @@ def test_a_saved_analyze_outlasts_a_write_and_passes_over_a_dropped_table(
     assert (done.returncode, "not analyzed" in done.stdout + done.stderr) == (0, False), done.stderr
 
     owner.run("DROP TABLE bare")
-    said: list[str] = []
-    resumed: Any = SimpleNamespace(say=said.append)
+    messages: list[str] = []
+    resumed: Any = SimpleNamespace(say=messages.append)
     fix.analyze(owner.lab.deployment("hive"), newest_plan(owner.lab).steps[0], resumed)
-    assert "dropped or renamed" in said[0]
+    assert "dropped or renamed" in messages[0]
 
 
 def test_an_unknown_column_ends_the_search_for_substitutes(optional_bdops: Bdops, owner: Owner) -> None:
@@ -276,5 +276,5 @@ def test_markers_are_not_counted_as_small_files(optional_bdops: Bdops, owner: Ow
     owner.run(f"CREATE TABLE {table} (id int) {FULL}")
     for wanted in ([], ["12 small files wait for a compaction"]):
         owner.run(*[f"INSERT INTO {table} VALUES (1)"] * 6)
-        found = optional_bdops("hive", "tables", table, "--problems", "--files", "-o", "json").json["data"]["problems"]
-        assert [one["what"] for one in found if one["rule"] == "NOT_COMPACTED"] == wanted
+        data = optional_bdops("hive", "tables", table, "--problems", "--files", "-o", "json").json["data"]["problems"]
+        assert [entry["what"] for entry in data if entry["rule"] == "NOT_COMPACTED"] == wanted

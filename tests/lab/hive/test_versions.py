@@ -138,7 +138,7 @@ ALL = "SELECT id FROM events"
 DAY, NEXT_DAY = (f"{ALL} WHERE ds = '2026-01-0{day}'" for day in (7, 8))
 STAGED = "CREATE TEMPORARY TABLE s AS SELECT user_id, count(*) n FROM events GROUP BY user_id; SELECT"
 JOINED = f"{STAGED} country, sum(n) FROM s JOIN events e ON e.user_id = s.user_id"
-ONE, BY_COUNTRY = "SELECT id FROM orders WHERE id = 7", "SELECT country, sum(amount) s FROM orders GROUP BY country"
+BY_ID, BY_COUNTRY = "SELECT id FROM orders WHERE id = 7", "SELECT country, sum(amount) s FROM orders GROUP BY country"
 
 
 @pytest.mark.parametrize(
@@ -148,9 +148,9 @@ ONE, BY_COUNTRY = "SELECT id FROM orders WHERE id = 7", "SELECT country, sum(amo
         (DAY, f"{ALL} LIMIT 50000", 6, 5),
         (f"{DAY} LIMIT 50000", DAY, 0, 1),
         (f"{ALL} LIMIT 10", f"{ALL} LIMIT 100", 0, 0),
-        (f"{ONE}; {DAY}", f"{ONE}; {ALL} WHERE ds <= '2026-01-10'", 6, 10),
+        (f"{BY_ID}; {DAY}", f"{BY_ID}; {ALL} WHERE ds <= '2026-01-10'", 6, 10),
         (f"ALTER VIEW v AS {DAY}", f"ALTER VIEW v AS {ALL}", 6, 30),
-        (ONE, f"{ONE} UNION ALL SELECT max(user_id) FROM orders WHERE amount > 3", 6, 2),
+        (BY_ID, f"{BY_ID} UNION ALL SELECT max(user_id) FROM orders WHERE amount > 3", 6, 2),
         (f"{DAY} OR ds = '2026-01-08'", f"{DAY} UNION ALL {NEXT_DAY}", 0, 1),
         (BY_COUNTRY, f"CREATE TEMPORARY TABLE tmp AS {BY_COUNTRY}; SELECT * FROM tmp", 0, 1),
         (f"{ALL} WHERE id > 5", f"{ALL} WHERE id > 6", 0, 1),

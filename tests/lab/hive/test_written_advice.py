@@ -26,8 +26,8 @@ def test_a_rewritten_insert_makes_no_subdirectories(real: Hive, owner: Owner, gr
 
 @pytest.mark.parametrize("head", ["", "CREATE EXTERNAL TABLE picked AS "])
 def test_a_union_that_writes_warns_of_subdirectories(real: Hive, head: str) -> None:
-    found = advised(real, f"{head}SELECT id FROM events UNION ALL SELECT id FROM orders", None)
-    assert ("HIVE_UNION_SUBDIR" in " ".join(found.notes)) == bool(head)
+    analysis = advised(real, f"{head}SELECT id FROM events UNION ALL SELECT id FROM orders", None)
+    assert ("HIVE_UNION_SUBDIR" in " ".join(analysis.notes)) == bool(head)
 
 
 def test_a_materialized_view_is_not_tied_to_one_day(real: Hive) -> None:

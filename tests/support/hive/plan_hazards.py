@@ -59,9 +59,9 @@ BROADCASTS = (
 
 
 def problems(hive: Recorded, text: str, settings: dict[str, str]) -> dict[str, Problem]:
-    found = analyze(hive, Statement(name="q", text=text, database="plans", settings=settings))
-    assert found
-    return {tip.problem.rule: tip.problem for tip in found.suggestions}
+    analysis = analyze(hive, Statement(name="q", text=text, database="plans", settings=settings))
+    assert analysis
+    return {tip.problem.rule: tip.problem for tip in analysis.suggestions}
 
 
 @pytest.mark.parametrize(("text", "switch", "is_wrong"), QUERIES)
@@ -76,8 +76,8 @@ def test_the_values_of_an_update_or_a_merge_are_looked_at(hive: Recorded) -> Non
 
 def test_an_insert_has_tasks_where_its_select_has_none(hive: Recorded) -> None:
     text = "SELECT round(short + short, 1) FROM prices"
-    said = (printed(hive, one, "plans") for one in (text, f"INSERT INTO prices (wide) {text}"))
-    assert [VECTORIZED in one for one in said] == [False, True]
+    output = (printed(hive, form, "plans") for form in (text, f"INSERT INTO prices (wide) {text}"))
+    assert [VECTORIZED in form for form in output] == [False, True]
 
 
 @pytest.mark.parametrize(("text", "limit", "switch"), BROADCASTS)

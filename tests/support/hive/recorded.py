@@ -69,6 +69,6 @@ def save(kept: dict[str, Any], file: Path = FILE) -> None:
 
 def printed(hive: Hive, text: str, database: str = "told", within_bytes: int | None = None) -> str:
     """What `bdops hive advise` prints of this statement."""
-    found = analyze(hive, Statement(name="q", text=text, database=database), prove_within_bytes=within_bytes)
-    assert found
-    return "\n".join(line for line, _ in reports.lines(found))
+    analysis = analyze(hive, Statement(name="q", text=text, database=database), prove_within_bytes=within_bytes)
+    assert analysis
+    return "\n".join(line for line, _ in reports.lines(analysis))

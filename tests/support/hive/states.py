@@ -39,10 +39,10 @@ HANGS = {"failure": "silent", "error": "no answer", "canary_ms": None}
 
 
 def changed(state: HiveState, *names: str, settings: dict[str, str] | None = None, **fields: Any) -> HiveState:
-    def one(server: Server) -> Server:
+    def update(server: Server) -> Server:
         return replace(server, **{"conf": {**server.conf, **(settings or {})}, **fields})
 
-    return replace(state, servers=tuple(one(s) if s.name in names else s for s in state.servers or ()))
+    return replace(state, servers=tuple(update(s) if s.name in names else s for s in state.servers or ()))
 
 
 def measured(**fields: Any) -> HiveState:
@@ -53,7 +53,7 @@ def failing(error: str) -> HiveState:
     return changed(HEALTHY, S4, history=(Query(id="q", state="ERROR", error=error, ended_at=NOW),) * 3)
 
 
-def found(state: HiveState) -> dict[str, str]:
+def problem_severities(state: HiveState) -> dict[str, str]:
     results = run_checks(COMPONENT.checks, state, component="hive")
     return {r.code.removeprefix("HIVE_"): r.severity.value for r in results if r.severity.value != "ok"}
 

@@ -13,8 +13,10 @@ from bdops.components.hive.advisor.tables.problems import (
 )
 
 
-def table(count: int = 1, *, format: str = "orc", transactional: bool = False, buckets: int = 1, **told: Any) -> Table:
-    numbers = {"files": 1, "size_bytes": 200 * MIB, "rows": 1000, "accurate": True, **told}
+def table(
+    count: int = 1, *, format: str = "orc", transactional: bool = False, buckets: int = 1, **overrides: Any
+) -> Table:
+    numbers = {"files": 1, "size_bytes": 200 * MIB, "rows": 1000, "accurate": True, **overrides}
     parts = tuple(Part(name=f"ds={n}", **numbers) for n in range(count))
     return Table(
         database="d",
@@ -28,14 +30,14 @@ def table(count: int = 1, *, format: str = "orc", transactional: bool = False, b
     )
 
 
-def seen(one: Table) -> overview.Overview:
+def seen(subject: Table) -> overview.Overview:
     answer: Future[Table] = Future()
-    answer.set_result(one)
-    return overview._overview([(one, answer)], None, lambda _: None)
+    answer.set_result(subject)
+    return overview._overview([(subject, answer)], None, lambda _: None)
 
 
-def notes(one: Table) -> str:
-    return " ".join(overview.note_lines(seen(one), 20))
+def notes(subject: Table) -> str:
+    return " ".join(overview.note_lines(seen(subject), 20))
 
 
 TEXT = Table(database="d", name="t", format="text", serde=PLAIN_SERDE, location="hdfs://new/t")

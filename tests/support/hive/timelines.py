@@ -5,5 +5,5 @@ from __future__ import annotations
 from bdops.components.hive.advisor.timeline import slow_steps
 
 
-def told(lines: list[str]) -> str:
-    return "; ".join(trouble.meaning for trouble, _, _ in slow_steps(lines))
+def describe_timeline(lines: list[str]) -> str:
+    return "; ".join(wait.meaning for wait, _, _ in slow_steps(lines))

@@ -149,7 +149,7 @@ def test_ini_values_are_python_literals_or_text(text: str, value: Any) -> None:
     assert ini_value(text) == value
 
 
-def test_secrets_and_vault_values_are_omitted_with_a_note(tmp_path: Path) -> None:
+def test_secrets_and_encrypted_values_are_omitted_with_a_note(tmp_path: Path) -> None:
     text = """
 all:
   vars: {ansible_become_password: hunter2}

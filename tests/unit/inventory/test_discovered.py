@@ -22,9 +22,9 @@ from bdops.plugin.discovery import DiscoveredServer, Discovery
 from bdops.registry import COMPONENTS, settings
 
 
-def written(found: dict[str, Discovery], tmp_path: Path, **given: dict[str, Any]) -> tuple[dict[str, Any], Any]:
+def written(discoveries: dict[str, Discovery], tmp_path: Path, **given: dict[str, Any]) -> tuple[dict[str, Any], Any]:
     """The cluster's section as it is written, and what the inventory makes of it."""
-    text = inventory_text("prod", found, given)
+    text = inventory_text("prod", discoveries, given)
     file = tmp_path / "inventory.yaml"
     file.write_text(text)
     loaded = load_inventory(file, {name: settings(name) for name in COMPONENTS})
@@ -157,8 +157,8 @@ def test_servers_that_share_a_host_are_all_there(tmp_path: Path) -> None:
         DiscoveredServer(address="k1.x", roles=("data",), settings={"port": p, "transport_port": p + 100})
         for p in (1, 2)
     ]
-    found = {"kafka": Discovery(servers=[*brokers("k1.x", "k2.x"), controller]), "es": Discovery(servers=nodes)}
-    _, cluster = written(found, tmp_path)
+    discoveries = {"kafka": Discovery(servers=[*brokers("k1.x", "k2.x"), controller]), "es": Discovery(servers=nodes)}
+    _, cluster = written(discoveries, tmp_path)
     kafka, es = cluster.deployments
     assert {(i.host.address, i.settings.node_id, *i.roles) for i in kafka.instances} == {
         ("k1.x", 1, "broker"),

@@ -186,11 +186,11 @@ CASES: dict[str, tuple[str, int, str, str | None]] = {
 def test_an_error_names_its_line_its_path_and_the_likely_spelling(name: str, tmp_path: Path) -> None:
     text, line, message, hint = CASES[name]
     errors = errors_of(tmp_path, HEAD + text)
-    found = [e for e in errors if message in e.message]
-    assert found, [e.message for e in errors]
-    assert found[0].where == f"{tmp_path}/inv.yaml:{line}"
+    matching_errors = [e for e in errors if message in e.message]
+    assert matching_errors, [e.message for e in errors]
+    assert matching_errors[0].where == f"{tmp_path}/inv.yaml:{line}"
     if hint:
-        assert hint in (found[0].hint or "")
+        assert hint in (matching_errors[0].hint or "")
     assert len(errors) == 1, [e.message for e in errors]
 
 

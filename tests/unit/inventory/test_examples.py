@@ -44,9 +44,9 @@ def test_the_large_example_is_of_a_real_size() -> None:
 
 @pytest.fixture(scope="module")
 def schema() -> dict[str, Any]:
-    found = inventory_schema(SETTINGS)
-    jsonschema.Draft202012Validator.check_schema(found)
-    return found
+    schema = inventory_schema(SETTINGS)
+    jsonschema.Draft202012Validator.check_schema(schema)
+    return schema
 
 
 def test_the_schema_in_the_repository_is_fresh(schema: dict[str, Any]) -> None:

@@ -46,16 +46,16 @@ clusters:
 
 
 def test_every_level_overrides_the_one_before(tmp_path: Path) -> None:
-    found = instances(load(tmp_path, WHOLE))
-    ports = {name: i.settings.port for name, i in found.items() if "/queue/" in name}
+    by_name = instances(load(tmp_path, WHOLE))
+    ports = {name: i.settings.port for name, i in by_name.items() if "/queue/" in name}
     assert ports == {
         "prod/queue/node1": 9000,
         "prod/queue/node2": 9000,
         "prod/queue/node3": 9100,
         "prod/queue/node4": 9100,
     }
-    assert found["prod/queue/node3"].vars == {"a": "cluster", "b": "host", "c": "component", "d": "role"}
-    assert found["prod/queue/node4"].vars == {"a": "instance", "b": "component", "c": "component", "d": "role"}
+    assert by_name["prod/queue/node3"].vars == {"a": "cluster", "b": "host", "c": "component", "d": "role"}
+    assert by_name["prod/queue/node4"].vars == {"a": "instance", "b": "component", "c": "component", "d": "role"}
 
 
 def test_nested_settings_merge_field_by_field(tmp_path: Path) -> None:
@@ -71,42 +71,42 @@ clusters:
     components:
       queue: {hosts: "*", password: {file: /p}, instances: {b: {password: {env: P}}}}
 """
-    found = instances(load(tmp_path, text))
-    assert found["c/queue/a"].settings.password == SecretRef(file="/p")
-    assert found["c/queue/b"].settings.password == SecretRef(env="P")
+    by_name = instances(load(tmp_path, text))
+    assert by_name["c/queue/a"].settings.password == SecretRef(file="/p")
+    assert by_name["c/queue/b"].settings.password == SecretRef(env="P")
 
 
 def test_roles_of_one_host_share_a_process_or_have_one_each(tmp_path: Path) -> None:
-    found = instances(load(tmp_path, WHOLE))
-    assert found["prod/queue/node1"].roles == {"controller", "broker"}
-    assert found["prod/queue/node4"].roles == {"broker"}
-    assert found["prod/queue/node1"].process is None
-    assert {name for name in found if "/store/" in name} == {
+    by_name = instances(load(tmp_path, WHOLE))
+    assert by_name["prod/queue/node1"].roles == {"controller", "broker"}
+    assert by_name["prod/queue/node4"].roles == {"broker"}
+    assert by_name["prod/queue/node1"].process is None
+    assert {name for name in by_name if "/store/" in name} == {
         "prod/store/node1/namenode",
         "prod/store/node1/datanode",
         "prod/store/node2/namenode",
         "prod/store/node2/datanode",
     }
-    assert found["prod/store/node1/namenode"].settings.id == "nn1"
-    assert found["prod/store/node1/datanode"].settings.id is None
-    assert found["prod/store/node2/datanode"].settings.id == "both"
+    assert by_name["prod/store/node1/namenode"].settings.id == "nn1"
+    assert by_name["prod/store/node1/datanode"].settings.id is None
+    assert by_name["prod/store/node2/datanode"].settings.id == "both"
 
 
 def test_a_role_has_its_own_defaults(tmp_path: Path) -> None:
-    found = instances(load(tmp_path, WHOLE))
-    assert found["prod/store/node1/namenode"].settings.port == 8020
-    assert found["prod/store/node1/datanode"].settings.port is None
+    by_name = instances(load(tmp_path, WHOLE))
+    assert by_name["prod/store/node1/namenode"].settings.port == 8020
+    assert by_name["prod/store/node1/datanode"].settings.port is None
 
 
 def test_services_merge_and_name_their_host_and_process(tmp_path: Path) -> None:
-    found = instances(load(tmp_path, WHOLE))
-    service = found["prod/queue/node3"].service
+    by_name = instances(load(tmp_path, WHOLE))
+    service = by_name["prod/queue/node3"].service
     assert service
     assert (service.manager, service.unit, service.sudo) == ("systemd", "queue@node3", False)
-    other = found["prod/queue/node4"].service
+    other = by_name["prod/queue/node4"].service
     assert other
     assert (other.unit, other.sudo) == ("other", True)
-    store = found["prod/store/node2/datanode"].service
+    store = by_name["prod/store/node2/datanode"].service
     assert store
     assert store.unit == "store-datanode"
 
@@ -145,8 +145,8 @@ clusters:
           n3: {roles: observer, service: {unit: x}}
         instances: {n2: {port: 2}}
 """
-    found = instances(load(tmp_path, text))
-    assert {name: (i.settings.port, sorted(i.roles)) for name, i in found.items()} == {
+    by_name = instances(load(tmp_path, text))
+    assert {name: (i.settings.port, sorted(i.roles)) for name, i in by_name.items()} == {
         "c/queue/n1": (1, ["broker", "controller"]),
         "c/queue/n2": (2, ["broker", "controller"]),
         "c/queue/n3": (9092, ["observer"]),
@@ -207,8 +207,8 @@ def test_a_thousand_hosts_load_in_a_moment(tmp_path: Path) -> None:
     queue = f"      queue:\n        hosts: '*'\n        instances:\n{each}"
     text = f"clusters:\n  c:\n    hosts:\n{hosts}    components:\n{queue}"
     began = time.process_time()
-    found = load(tmp_path, text)
-    assert len(found.clusters[0].deployments[0].instances) == 1000
+    loaded = load(tmp_path, text)
+    assert len(loaded.clusters[0].deployments[0].instances) == 1000
     assert time.process_time() - began < 5  # 0.7 s on a quiet machine; one that grows with their square takes 20
 
 
@@ -219,9 +219,9 @@ clusters:
   b: {hosts: {n1: {}}}
 """
     loaded = load(tmp_path, text)
-    found = {f"{c.name}/{h.name}": h.work_dir for c in loaded.clusters for h in c.hosts}
-    assert found == {"a/n1": "/srv/n1/bdops", "a/n2": "/srv/n2/bdops", "a/n3": "/opt/b", "b/n1": "/var/tmp/bdops"}
-    for name, work_dir in found.items():
+    work_dirs = {f"{c.name}/{h.name}": h.work_dir for c in loaded.clusters for h in c.hosts}
+    assert work_dirs == {"a/n1": "/srv/n1/bdops", "a/n2": "/srv/n2/bdops", "a/n3": "/opt/b", "b/n1": "/var/tmp/bdops"}
+    for name, work_dir in work_dirs.items():
         assert loaded.origins.explain(name, "work_dir").said.value == work_dir
     origin = loaded.origins.explain("a/n2", "work_dir").said.origin
     assert origin

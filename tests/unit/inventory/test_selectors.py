@@ -106,12 +106,12 @@ clusters:
   queue: {hosts: {a: {}}, components: {store: {hosts: a}}}
   prod: {hosts: {a: {}}, components: {queue: {hosts: a, port: 1, controller_port: 2}}}
 """
-    found = load(tmp_path, text)
+    loaded = load(tmp_path, text)
     with pytest.raises(UsageError, match="may mean cluster queue or component queue") as caught:
-        select(found, "queue")
+        select(loaded, "queue")
     assert caught.value.hint == "write queue/*/* or */queue/*"
-    assert [i.name for i in select(found, "*/queue/*")] == ["prod/queue/a"]
-    assert {i.cluster for i in select(found, "queue/*/*")} == {"queue"}
+    assert [i.name for i in select(loaded, "*/queue/*")] == ["prod/queue/a"]
+    assert {i.cluster for i in select(loaded, "queue/*/*")} == {"queue"}
 
 
 def test_hosts_without_instances_are_selected_as_hosts(inventory: Inventory) -> None:
@@ -162,37 +162,37 @@ def chosen(given_terms: list[Term]) -> set[str]:
 
 
 @given(terms, st.randoms())
-def test_the_order_of_the_terms_does_not_matter(found: list[Term], random: object) -> None:
-    shuffled = list(found)
+def test_the_order_of_the_terms_does_not_matter(selector_terms: list[Term], random: object) -> None:
+    shuffled = list(selector_terms)
     random.shuffle(shuffled)  # type: ignore[attr-defined]
-    assert chosen(found) == chosen(shuffled)
+    assert chosen(selector_terms) == chosen(shuffled)
 
 
 @given(terms, words)
-def test_excluding_takes_exactly_that_away(found: list[Term], word: str) -> None:
-    assert chosen([*found, Term("!", word)]) == chosen(found) - WORDS[word]
+def test_excluding_takes_exactly_that_away(selector_terms: list[Term], word: str) -> None:
+    assert chosen([*selector_terms, Term("!", word)]) == chosen(selector_terms) - WORDS[word]
 
 
 @given(terms, words)
-def test_intersecting_keeps_exactly_that(found: list[Term], word: str) -> None:
-    assert chosen([*found, Term("&", word)]) == chosen(found) & WORDS[word]
+def test_intersecting_keeps_exactly_that(selector_terms: list[Term], word: str) -> None:
+    assert chosen([*selector_terms, Term("&", word)]) == chosen(selector_terms) & WORDS[word]
 
 
 @given(st.lists(words, min_size=1, max_size=5))
-def test_a_list_is_the_union(found: list[str]) -> None:
-    assert chosen([Term("+", word) for word in found]) == set().union(*(WORDS[word] for word in found))
+def test_a_list_is_the_union(result: list[str]) -> None:
+    assert chosen([Term("+", word) for word in result]) == set().union(*(WORDS[word] for word in result))
 
 
 @given(terms)
-def test_a_selection_keeps_the_inventory_order(found: list[Term]) -> None:
-    result = combine(found, UNIVERSE, WORDS.__getitem__)
+def test_a_selection_keeps_the_inventory_order(selector_terms: list[Term]) -> None:
+    result = combine(selector_terms, UNIVERSE, WORDS.__getitem__)
     assert list(result) == [x for x in UNIVERSE if x in result]
 
 
 @given(terms)
-def test_terms_are_read_as_they_are_written(found: list[Term]) -> None:
-    written = " , ".join(term.body if term.op == "+" else term.op + term.body for term in found)
-    assert list(parse_terms(written)) == found
+def test_terms_are_read_as_they_are_written(selector_terms: list[Term]) -> None:
+    written = " , ".join(term.body if term.op == "+" else term.op + term.body for term in selector_terms)
+    assert list(parse_terms(written)) == selector_terms
 
 
 # Ranges -----------------------------------------------------------------------------------------------------
@@ -207,18 +207,18 @@ names = st.builds(
 
 
 @given(st.sets(names, min_size=1, max_size=40))
-def test_folding_and_expanding_gives_the_same_hosts(found: set[str]) -> None:
-    assert set(expand(fold(found))) == found
+def test_folding_and_expanding_gives_the_same_hosts(host_set: set[str]) -> None:
+    assert set(expand(fold(host_set))) == host_set
 
 
 @given(st.text(alphabet="node[]-,/0123456789 !&^@*.%", max_size=25))
 def test_any_text_is_a_range_or_a_clear_error(text: str) -> None:
     try:
-        found = expand(text)
+        expanded = expand(text)
     except BadRange:
         return
-    assert found
-    assert set(expand(fold(found))) == set(found)
+    assert expanded
+    assert set(expand(fold(expanded))) == set(expanded)
 
 
 @given(st.text(alphabet="prodqueuestore/node[1-4]*!&@rack:, ", max_size=25))

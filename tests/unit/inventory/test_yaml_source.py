@@ -18,9 +18,9 @@ from bdops.user_files.yaml_source import parse_yaml, read_text
 
 def parse(text: str) -> Any:
     problems: list[ConfigError] = []
-    found = parse_yaml(text, "f", problems)
+    parsed = parse_yaml(text, "f", problems)
     assert not problems, problems
-    return found
+    return parsed
 
 
 @pytest.mark.parametrize(
@@ -34,8 +34,8 @@ def parse(text: str) -> Any:
     ],
 )  # fmt: skip
 def test_a_scalar_is_read_by_the_core_rules_of_yaml_1_2(text: str, value: Any) -> None:
-    found = parse(f"a: {text}")["a"]
-    assert (found, type(found)) == (value, type(value))
+    parsed = parse(f"a: {text}")["a"]
+    assert (parsed, type(parsed)) == (value, type(value))
 
 
 def test_every_value_knows_its_line() -> None:

@@ -36,10 +36,10 @@ def notes(text: str) -> Iterator[str]:
         "substr": _check_length,
         "substring": _check_length,
     }
-    found = (
+    candidates = (
         special[name](args) if name in special else _check_second_argument(name, args) for name, args in _calls(text)
     )
-    yield from dict.fromkeys(filter(None, found))
+    yield from dict.fromkeys(filter(None, candidates))
 
 
 def _calls(text: str) -> Iterator[tuple[str, list[str]]]:
@@ -111,5 +111,5 @@ def _check_polygon(args: Sequence[str]) -> str | None:
 
 def _separates(start: Point, end: Point, *points: Point) -> bool:
     """Return whether the two points lie on different sides of the line from `start` to `end`."""
-    one, other = ((end[0] - start[0]) * (y - start[1]) - (end[1] - start[1]) * (x - start[0]) for x, y in points)
-    return one * other < 0
+    first, other = ((end[0] - start[0]) * (y - start[1]) - (end[1] - start[1]) * (x - start[0]) for x, y in points)
+    return first * other < 0

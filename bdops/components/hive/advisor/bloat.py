@@ -96,7 +96,7 @@ def _together(sizes: list[_Size]) -> _Size:
 
 def _own(node: exp.Expr) -> Iterator[exp.Expr]:
     """Yield the node's descendants without entering its subqueries."""
-    return node.walk(prune=lambda one: isinstance(one, exp.Query))
+    return node.walk(prune=lambda child: isinstance(child, exp.Query))
 
 
 def _select_size(select: exp.Select, withs: Mapping[str, _Size], named: _Named) -> _Size:

@@ -83,7 +83,7 @@ class Trials:
 
 def calls(ctx: QueryContext) -> list[Call]:
     """Return the first few calls, except those that are expected to fail and those behind a view that may hide rows."""
-    query, found = ctx.query, dict[tuple[str, str], Call]()
+    query, calls_by_key = ctx.query, dict[tuple[str, str], Call]()
     in_views = {table.name for tree in lineage.trees(query, ctx.tables)[1:] for table in tree.find_all(exp.Table)}
     validated = _validated_columns(query)
     for _, select in lineage.selects(query, ctx.tables):
@@ -95,8 +95,8 @@ def calls(ctx: QueryContext) -> list[Call]:
             if (around := _around(query, column)) and not _expects_null(query, select.tree, column):
                 call = Call(around[0], column.name, around[1], origin)
                 if not (call.compares and origin.is_key):
-                    found.setdefault((origin.table.full_name, call.trial), call)
-    return sorted(found.values(), key=lambda call: call.compares)[:MOST_CALLS]
+                    calls_by_key.setdefault((origin.table.full_name, call.trial), call)
+    return sorted(calls_by_key.values(), key=lambda call: call.compares)[:MOST_CALLS]
 
 
 def _validated_columns(query: Query) -> set[str]:

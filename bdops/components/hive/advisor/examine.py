@@ -302,7 +302,7 @@ def findings(hive: Hive, ctx: QueryContext) -> list[Issue]:
         )
         for subquery in rules.newest_subqueries(ctx)
     )
-    found = (
+    issues = (
         *(_with_implied_keys(hive, ctx, finding) for finding in rules.findings(ctx)),
         *one_task.findings(ctx),
         *newest,
@@ -310,15 +310,15 @@ def findings(hive: Hive, ctx: QueryContext) -> list[Issue]:
         *_switched_off(hive, ctx),
     )
     return [
-        rules.with_text(ctx.query, _checked(hive, ctx, candidate)) for candidate in hazards.guarded(ctx, list(found))
+        rules.with_text(ctx.query, _checked(hive, ctx, candidate)) for candidate in hazards.guarded(ctx, list(issues))
     ]
 
 
-def _with_implied_keys(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
+def _with_implied_keys(hive: Hive, ctx: QueryContext, issue: Issue) -> Issue:
     """Turn ALL_PARTITIONS into OR_OVER_JOIN if Hive confirms that the rewrite reads at most half of them."""
-    if found.problem.rule != "ALL_PARTITIONS" or ctx.query.stands_for:
-        return found
-    name = found.problem.table
+    if issue.problem.rule != "ALL_PARTITIONS" or ctx.query.stands_for:
+        return issue
+    name = issue.problem.table
     for implied in (
         candidate
         for candidate in rewrites.implied_keys(ctx.query, ctx.tables)
@@ -331,22 +331,22 @@ def _with_implied_keys(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
                     "Each side of the OR names partitions. Repeat those conditions separately, and Hive reads "
                     f"{len(left)}."
                 )
-                return Issue(replace(found.problem, rule="OR_OVER_JOIN", remedy=remedy), (implied.edit,))
-    return found
+                return Issue(replace(issue.problem, rule="OR_OVER_JOIN", remedy=remedy), (implied.edit,))
+    return issue
 
 
-def _checked(hive: Hive, ctx: QueryContext, found: Issue) -> Issue:
+def _checked(hive: Hive, ctx: QueryContext, issue: Issue) -> Issue:
     """Drop the finding's rewrite if the plan of that rewrite can return wrong rows."""
-    if not found.has_new_form or not plan_hazards.are_possible(ctx):
-        return found
+    if not issue.has_new_form or not plan_hazards.are_possible(ctx):
+        return issue
     try:
-        other = _other_plan(hive, ctx, edited(ctx.query.text, found.edits), found.settings)
+        other = _other_plan(hive, ctx, edited(ctx.query.text, issue.edits), issue.settings)
     except StatementFailed as e:
         return hazards.held(
-            found, f"Hive returned no plan for the rewrite: {e.message}. Compare the rows of both forms."
+            issue, f"Hive returned no plan for the rewrite: {e.message}. Compare the rows of both forms."
         )
     why = " ".join(f"In the rewrite: {hazard}" for hazard in plan_hazards.rewrite_notes(ctx, other))
-    return hazards.held(found, why) if why else found
+    return hazards.held(issue, why) if why else issue
 
 
 def _switched_off(hive: Hive, ctx: QueryContext) -> Iterator[Issue]:

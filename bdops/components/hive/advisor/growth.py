@@ -59,13 +59,13 @@ class Pair:
 def counted_once(analyses: Iterable[Analysis]) -> list[Analysis]:
     """Subtract the bytes of substitutes for the script's own tables, which count where the table is created."""
     paid: dict[str, Counter[str]] = {}
-    found = []
+    counted = []
     for advice in analyses:
         own = advice.scanned_bytes - sum((paid[text] for text in advice.inlined if text in paid), Counter[str]())
         if not is_view(advice.statement):
             paid[advice.statement.text] = own
-        found.append(replace(advice, scanned_bytes=own))
-    return found
+        counted.append(replace(advice, scanned_bytes=own))
+    return counted
 
 
 def total(old: Sequence[Analysis], new: Sequence[Analysis]) -> Growth:
@@ -118,8 +118,8 @@ class _Marks:
 
     @classmethod
     def of(cls, advice: Analysis) -> _Marks:
-        one = advice.statement
-        return cls(set(_wording(one).split()), set(advice.scanned_bytes), _targets(one), is_view(one))
+        statement = advice.statement
+        return cls(set(_wording(statement).split()), set(advice.scanned_bytes), _targets(statement), is_view(statement))
 
     def likeness(self, other: _Marks) -> float:
         """Return the share of common words, with a bonus for a common source and a larger one for a common target."""

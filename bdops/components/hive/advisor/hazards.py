@@ -22,17 +22,17 @@ ANTI_JOIN = "hive.auto.convert.anti.join"
 _MICROSECONDS = re.compile(r":\d\d\.\d{3}0*[1-9]")
 
 
-def guarded(ctx: QueryContext, found: list[Issue]) -> list[Issue]:
+def guarded(ctx: QueryContext, issues: list[Issue]) -> list[Issue]:
     """Drop the rewrites of all findings if a rewrite could change this query's result."""
-    if not any(flaw.edits for flaw in found) or not (why := " ".join(rewrite_hazards(ctx))):
-        return found
-    return [held(candidate, why) if candidate.edits else candidate for candidate in found]
+    if not any(flaw.edits for flaw in issues) or not (why := " ".join(rewrite_hazards(ctx))):
+        return issues
+    return [held(candidate, why) if candidate.edits else candidate for candidate in issues]
 
 
-def held(found: Issue, why: str) -> Issue:
+def held(issue: Issue, why: str) -> Issue:
     """Return the finding without its rewrite. `why` must end with what to do first."""
-    remedy = f"bdops does not rewrite this query, as its rows could change. {why} Then: {found.problem.remedy}"
-    return Issue(replace(found.problem, remedy=remedy))
+    remedy = f"bdops does not rewrite this query, as its rows could change. {why} Then: {issue.problem.remedy}"
+    return Issue(replace(issue.problem, remedy=remedy))
 
 
 def needs_off(ctx: QueryContext, key: str, turned_on: Plan) -> bool:

@@ -83,9 +83,9 @@ def _counts_each_row(count: exp.Count, selects: Selects) -> bool:
     """Return whether the count is at least 1 for every group."""
     select = selects.get(id(count.parent_select))
 
-    def has_value(one: exp.Expr) -> bool:
-        origin = select and select.alias_of(one) not in select.optional and select.origin(one)
-        return isinstance(one, exp.Star | exp.Literal) or bool(origin and origin.is_key)
+    def has_value(node: exp.Expr) -> bool:
+        origin = select and select.alias_of(node) not in select.optional and select.origin(node)
+        return isinstance(node, exp.Star | exp.Literal) or bool(origin and origin.is_key)
 
     return all(map(has_value, count.this.expressions if isinstance(count.this, exp.Distinct) else [count.this]))
 

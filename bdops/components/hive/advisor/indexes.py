@@ -102,9 +102,9 @@ def skipped_nulls(conditions: Iterable[str], tables: Iterable[Table]) -> Iterato
     own = [table for table in tables if "orc" in table.formats]
     for condition in conditions:
         bare = sql.STRING.sub("''", condition.lower())
-        for found in _NOT_THE_SAME.finditer(bare):
-            names = [group for group in found.groups() if any(group in {**t.columns, **t.keys} for t in own)]
-            if len(names) != 1 or "null" in found.groups() or not any(names[0] in t.columns for t in own):
+        for match in _NOT_THE_SAME.finditer(bare):
+            names = [group for group in match.groups() if any(group in {**t.columns, **t.keys} for t in own)]
+            if len(names) != 1 or "null" in match.groups() or not any(names[0] in t.columns for t in own):
                 continue
             if not _names(_NOT_THE_SAME.sub("", bare), names[0]):
                 yield names[0]

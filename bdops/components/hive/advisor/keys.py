@@ -69,14 +69,14 @@ class Key:
 
 def shuffled(ctx: QueryContext) -> list[Key]:
     """Return the keys by which rows of a large table are shuffled."""
-    found: list[Key] = []
+    keys: list[Key] = []
     for scope in sql.scopes(ctx.query):
         for key in (*_join_keys(ctx, scope), *_single_source_keys(ctx, scope), *_group_keys(ctx, scope)):
             # The count may read fewer partitions than the query.
             by_partition = len(key.table.parts) > 1 and any(column.is_key for column in key.columns)
-            if rules.is_large(key.table) and not by_partition and key not in found and not _is_narrowed(ctx, key):
-                found.append(key)
-    return found[:MOST_COUNTS]
+            if rules.is_large(key.table) and not by_partition and key not in keys and not _is_narrowed(ctx, key):
+                keys.append(key)
+    return keys[:MOST_COUNTS]
 
 
 def uncounted(ctx: QueryContext) -> Iterator[str]:
@@ -97,7 +97,7 @@ def are_all_counted(ctx: QueryContext) -> bool:
 
 def looked_up(ctx: QueryContext) -> list[Key]:
     """Return the join keys of smaller lookup tables, which authors usually assume to be unique."""
-    found: list[Key] = []
+    keys: list[Key] = []
     for scope in sql.scopes(ctx.query):
         for join, pairs, rest in _joins(ctx, scope):
             alias = join.alias_or_name
@@ -108,8 +108,8 @@ def looked_up(ctx: QueryContext) -> list[Key]:
             ]
             key = _key(ctx, scope, [joined for _, joined in pairs], own) if join.side in ("", "LEFT") else None
             if key and key.table.parts and key.table.size_bytes < max((t.size_bytes for t in ctx.scanned), default=0):
-                found.append(replace(key, with_nulls=False))
-    return [key for key in found if not _is_narrowed(ctx, key)][:MOST_COUNTS]
+                keys.append(replace(key, with_nulls=False))
+    return [key for key in keys if not _is_narrowed(ctx, key)][:MOST_COUNTS]
 
 
 def _alias(ctx: QueryContext, scope: Scope, node: exp.Expr) -> str:

@@ -50,8 +50,8 @@ class Select:
             return ""
         if node.table:
             return node.table if node.table in self.sources else ""
-        found = [alias for alias, columns in self.sources.items() if node.name in columns]
-        return found[0] if len(found) == 1 else ""
+        candidates = [alias for alias, columns in self.sources.items() if node.name in columns]
+        return candidates[0] if len(candidates) == 1 else ""
 
     def origin(self, node: exp.Expr) -> Origin | None:
         """Return the origin of a plain column that comes unchanged from a table."""
@@ -64,16 +64,16 @@ class Select:
     @cached_property
     def optional(self) -> dict[str, str]:
         """The sources that an outer join can make NULL, each with the side of that join."""
-        found: dict[str, str] = {}
+        sides: dict[str, str] = {}
         before = [
             expression.alias_or_name for expression in self.tree.iter_expressions() if isinstance(expression, exp.From)
         ]
         before += (view.alias for view in self.tree.args.get("laterals") or ())
         for join in self.tree.args.get("joins") or ():
             own, side = [join.alias_or_name], sql.kept_side(join)
-            found |= dict.fromkeys({"LEFT": own, "RIGHT": before, "FULL": before + own}.get(side, ()), side)
+            sides |= dict.fromkeys({"LEFT": own, "RIGHT": before, "FULL": before + own}.get(side, ()), side)
             before += own
-        return found
+        return sides
 
     def is_fixed(self, node: exp.Expr) -> bool:
         """Return whether this WHERE, or one in a subquery, fixes the column to one value."""
@@ -122,13 +122,13 @@ class Select:
 
     def result(self) -> list[tuple[str, Column]]:
         """Return the output columns with each `*` expanded, or none if one cannot be expanded."""
-        found: list[tuple[str, Column]] = []
+        outputs: list[tuple[str, Column]] = []
         merges = any(join.args.get("using") for join in self.tree.args.get("joins") or ())
         for expression in self.tree.expressions:
             if not expression.is_star:
                 value = expression.unalias()
                 column = Column(self.origin(value), self.sides(expression), self.is_fixed(value), self.not_null(value))
-                found.append((name_of(expression), replace(column, values=(value,))))
+                outputs.append((name_of(expression), replace(column, values=(value,))))
                 continue
             for alias in [expression.table] if isinstance(expression, exp.Column) else self.sources:
                 if merges or not self.sources.get(alias):
@@ -138,8 +138,8 @@ class Select:
                     not_null = own.not_null and self.not_null(exp.column(name, alias))
                     values = own.values and self.values(exp.column(name, alias))
                     is_fixed = own.is_fixed or name in fixed
-                    found.append((name, replace(own, is_fixed=is_fixed, not_null=not_null, values=values)))
-        return [(k, replace(v, sides=frozenset())) for k, v in found] if self.tree.args.get("limit") else found
+                    outputs.append((name, replace(own, is_fixed=is_fixed, not_null=not_null, values=values)))
+        return [(k, replace(v, sides=frozenset())) for k, v in outputs] if self.tree.args.get("limit") else outputs
 
     def _column(self, node: exp.Expr) -> Column:
         return self.sources.get(self.alias_of(node), {}).get(node.name, Column())
@@ -167,12 +167,12 @@ def _view_tree(name: str, text: str) -> exp.Expr | None:
 
 def views(query: Query, tables: Mapping[str, Table]) -> dict[str, Query]:
     """Return the SELECT of each view that the query reads, by the view's full name."""
-    found = {}
+    by_name = {}
     for name, table in tables.items():
         if table.format == "view" and isinstance(tree := _view_tree(name, table.view_text), exp.Query):
             statement = replace(query.statement, text=table.view_text)
-            found[name] = Query(statement=statement, text=statement.text, tree=tree)
-    return found
+            by_name[name] = Query(statement=statement, text=statement.text, tree=tree)
+    return by_name
 
 
 def trees(query: Query, tables: Mapping[str, Table]) -> list[exp.Query]:
@@ -251,18 +251,18 @@ def followed(
 
 def nullable(query: Query, tables: Mapping[str, Table], nodes: Sequence[exp.Expr]) -> list[exp.Expr]:
     """Return those of the query's expressions that may be NULL."""
-    found = {id(select.tree): select for _, select in selects(query, tables)} if nodes else {}
-    return [node for node in nodes if not ((select := found.get(id(node.parent_select))) and select.not_null(node))]
+    by_id = {id(select.tree): select for _, select in selects(query, tables)} if nodes else {}
+    return [node for node in nodes if not ((select := by_id.get(id(node.parent_select))) and select.not_null(node))]
 
 
 def _branches(tree: exp.Expr) -> Iterator[exp.Expr]:
     """Yield the branches of a UNION in order, or else the tree itself. Generated SQL has too many for recursion."""
     left = [tree]
     while left:
-        if isinstance(one := left.pop().unnest(), exp.SetOperation):
-            left += (one.right, one.left)
+        if isinstance(node := left.pop().unnest(), exp.SetOperation):
+            left += (node.right, node.left)
         else:
-            yield one
+            yield node
 
 
 def _united(branches: list[list[tuple[str, Column]]]) -> list[tuple[str, Column]]:
@@ -271,7 +271,7 @@ def _united(branches: list[list[tuple[str, Column]]]) -> list[tuple[str, Column]
     if not others:
         return first
     known = [branch for branch in branches if len(branch) == len(first)]
-    split = max(known, key=lambda one: len({side for _, column in one for side in column.sides}))
+    split = max(known, key=lambda item: len({side for _, column in item for side in column.sides}))
     return [
         (
             name,

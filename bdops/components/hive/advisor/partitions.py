@@ -160,9 +160,9 @@ def _behind_chance(query: Query, tables: Mapping[str, Table], table: Table, uses
     if any(map(_blocks_pushdown, selects)):
         return None
     drawn = {item.alias for select in selects for item in select.selects if item.alias and item.find(exp.Rand)}
-    for column, its in _named_keys(query, tables, table):
+    for column, origin in _named_keys(query, tables, table):
         select, where = column.parent_select, column.find_ancestor(exp.Where)
-        if not (select and where) or where.find(exp.Select) or its.full_name != table.full_name:
+        if not (select and where) or where.find(exp.Select) or origin.full_name != table.full_name:
             continue
         is_on_table = any(use.scope.expression is select for use in uses)
         is_above = not is_on_table or select.args.get("joins") or select.args.get("laterals")

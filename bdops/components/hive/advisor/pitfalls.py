@@ -233,8 +233,8 @@ def lost_blanks(query: sql.Query, tables: Mapping[str, Table]) -> Iterator[str]:
     for _, select in lineage.selects(query, tables):
         calls = find_all_in_scope(select.tree, exp.Length, exp.Concat, exp.DPipe)
         origins = filter(None, (select.origin(expression) for call in calls for expression in call.iter_expressions()))
-        if one := next((origin for origin in origins if re.fullmatch(r"char\((?!1\))\d+\)", origin.type)), None):
-            yield Note("char_padding_dropped", column=one.column, type=one.type, length=one.type[5:-1])
+        if item := next((origin for origin in origins if re.fullmatch(r"char\((?!1\))\d+\)", origin.type)), None):
+            yield Note("char_padding_dropped", column=item.column, type=item.type, length=item.type[5:-1])
             return
 
 
@@ -291,11 +291,11 @@ def _joined_totals(query: sql.Query) -> Iterator[str]:
 
 def _always_true(tree: exp.Query) -> Iterator[str]:
     for either in tree.find_all(exp.Or):
-        one, other = either.left.unnest(), either.right.unnest()
-        by_value = all(isinstance(side, exp.NEQ) and isinstance(side.right, exp.Literal) for side in (one, other))
-        if by_value and one.this == other.this and one.expression.name != other.expression.name:
+        first, other = either.left.unnest(), either.right.unnest()
+        by_value = all(isinstance(side, exp.NEQ) and isinstance(side.right, exp.Literal) for side in (first, other))
+        if by_value and first.this == other.this and first.expression.name != other.expression.name:
             yield Note("or_always_true", condition=either.sql("hive"))
-        for filled, unequal in ((one, other), (other, one)):
+        for filled, unequal in ((first, other), (other, first)):
             if isinstance(unequal, exp.NEQ) and filled == unequal.this.is_(exp.null()).not_():
                 yield Note("or_with_not_null", condition=unequal.sql("hive"))
 

@@ -118,11 +118,11 @@ class Counters:
 def inputs_in(dependency: str) -> dict[str, tuple[str, ...]]:
     """Parse EXPLAIN DEPENDENCY into each `database.table` and the partitions read from it. Raises ValueError."""
     text = json.loads(dependency)
-    found: dict[str, list[str]] = {entry["tablename"].replace("@", "."): [] for entry in text["input_tables"]}
+    by_name: dict[str, list[str]] = {entry["tablename"].replace("@", "."): [] for entry in text["input_tables"]}
     for entry in text["input_partitions"]:
         database, table, partition = entry["partitionName"].split("@", 2)
-        found.setdefault(f"{database}.{table}", []).append(partition)
-    return {name: tuple(sorted(set(parts))) for name, parts in found.items() if not name.startswith("_dummy_")}
+        by_name.setdefault(f"{database}.{table}", []).append(partition)
+    return {name: tuple(sorted(set(parts))) for name, parts in by_name.items() if not name.startswith("_dummy_")}
 
 
 def without_cbo(info: str) -> str:
@@ -353,8 +353,8 @@ def counters_in(log: Iterable[str], seconds: float) -> Counters:
             text.setdefault(counter[1], int(counter[2]))
 
     def total(pattern: str) -> int | None:
-        found = [value for name, value in text.items() if re.fullmatch(pattern, name)]
-        return sum(found) if found else None
+        counters = [value for name, value in text.items() if re.fullmatch(pattern, name)]
+        return sum(counters) if counters else None
 
     tasks = total("TOTAL_LAUNCHED_TASKS")
     if tasks is None:

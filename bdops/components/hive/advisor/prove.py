@@ -318,8 +318,8 @@ class Prover:
                 continue
             paired.append((key, key.meets))
             other = next((counts for part, counts in counted if part == key.meets), None) or self.counted(key.meets)
-            is_told = any(part == key.meets and keys.skewed(part, *counts) for part, counts in counted)
-            if most * other[0] >= rules.MULTIPLIED_ROWS and not is_told:
+            is_reported = any(part == key.meets and keys.skewed(part, *counts) for part, counts in counted)
+            if most * other[0] >= rules.MULTIPLIED_ROWS and not is_reported:
                 yield keys.multiplied(key, *self._pairs(key, key.meets))
 
     def counted(self, key: keys.Key) -> tuple[int, int, int]:
@@ -351,8 +351,8 @@ def nondeterministic_part(ctx: QueryContext) -> str | None:
     """Name the part of a query or its views that can give a different result on each run."""
     texts = (ctx.query.text, *(table.view_text for table in ctx.tables.values()))
     words = (word.strip("`") for text in texts for word in sql.words_of(text) if word[0] not in "'\"")
-    if found := _CHANCE.search(" ".join(words)):
-        return found[0].split()[0]
+    if match := _CHANCE.search(" ".join(words)):
+        return match[0].split()[0]
     trees = lineage.trees(ctx.query, ctx.tables)
     limited = (node for tree in trees for node in tree.find_all(exp.Query) if node.args.get("limit"))
     return "a LIMIT that has no ORDER BY" if any(not candidate.args.get("order") for candidate in limited) else None

@@ -214,7 +214,7 @@ def with_recreated_tables(query: Query, tables: Iterable[str]) -> Query:
 
 def foreign_function(statement: Statement, error: str) -> str | None:
     """Return the function that Hive misses, if it belongs to another database and the script does not create it."""
-    name = found[1].lower() if (found := _NO_FUNCTION.search(error)) else ""
+    name = match[1].lower() if (match := _NO_FUNCTION.search(error)) else ""
     is_missing = statement.functions is not None and name not in statement.functions
     return name if name in FOREIGN_FUNCTIONS and is_missing else None
 
@@ -262,11 +262,13 @@ def _with_function(text: str, name: str, form: str) -> str:
     tokens = sql.tokens_of(text)
     edits: list[sql.Edit] = []
     opened: list[bool] = []
-    for one, token in pairwise(tokens):
+    for previous, token in pairwise(tokens):
         if token.token_type == TokenType.L_PAREN:
-            opened.append(one.text.lower() == name.rpartition(".")[2] and text[: one.end + 1].lower().endswith(name))
+            opened.append(
+                previous.text.lower() == name.rpartition(".")[2] and text[: previous.end + 1].lower().endswith(name)
+            )
             if opened[-1]:
-                edits.append(sql.Edit(one.end + 1 - len(name), token.end + 1, before))
+                edits.append(sql.Edit(previous.end + 1 - len(name), token.end + 1, before))
         elif token.token_type == TokenType.R_PAREN and opened and opened.pop():
             edits.append(sql.Edit(token.start, token.end + 1, after))
     return sql.edited(text, edits)

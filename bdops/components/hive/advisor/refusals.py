@@ -108,8 +108,8 @@ def cause(error: str, text: str) -> str | None:
     if start is None:
         return None
     if "ParseException" in error:
-        found = [match for match in sql.WORD.finditer(text) if match[1]]
-        words = _Words(tuple(match[1].lower() for match in found), sum(word.end() <= start for word in found))
+        matches = [match for match in sql.WORD.finditer(text) if match[1]]
+        words = _Words(tuple(match[1].lower() for match in matches), sum(word.end() <= start for word in matches))
         causes = (
             *_diagnose_punctuation(error, words),
             *_diagnose_names(words),

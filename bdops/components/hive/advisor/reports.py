@@ -27,36 +27,36 @@ _RESULTS = {True: "equal", False: "NOT equal", None: "too long to compare"}
 NOT_PROVED = "To compare the rows after a change, use --file NEW --against OLD --prove."
 
 
-def report(found: BatchResult) -> Report:
+def report(batch: BatchResult) -> Report:
     """Summarize the analyses. A new finding, changed rows, a rejected statement or much more input is a warning."""
-    advices, failed = found.analyses, found.failed
+    advices, failed = batch.analyses, batch.failed
     count = sum(suggestion.stands for advice in advices for suggestion in advice.suggestions)
     result_warnings = list(_result_warnings(advices))
-    known = old_findings(advices, found.pairs) if found.old is not None else 0
+    known = old_findings(advices, batch.pairs) if batch.old is not None else 0
     topic, unchanged = " on speed" if result_warnings else "", f" ({known} as before)" if known else ""
-    whole = total(found.old, advices) if found.old is not None and not failed else None
-    change_warnings = list(_change_warnings(found.changes))
+    whole = total(batch.old, advices) if batch.old is not None and not failed else None
+    change_warnings = list(_change_warnings(batch.changes))
     summary = [
         *result_warnings,
         f"{plural(count, 'finding')}{topic} in {plural(len(advices), 'query', 'queries')}{unchanged}",
-        *_compared(found, whole),
+        *_compared(batch, whole),
         *change_warnings,
         *([f"{len(failed)} could not be analyzed"] if failed else ()),
     ]
     rows = [{"query": name, "why": why} for name, why in failed.items()]
     return Report(
-        status=_status(found, whole, has_findings=count > known or bool(change_warnings)),
+        status=_status(batch, whole, has_findings=count > known or bool(change_warnings)),
         summary="; ".join(summary),
-        facts={} if found.old is None else _comparison_facts(found, whole),
+        facts={} if batch.old is None else _comparison_facts(batch, whole),
         tables=(*tables(advices), Table(name="failed", columns=(Column("query"), Column("why")), rows=rows)),
     )
 
 
-def _status(found: BatchResult, whole: Growth | None, *, has_findings: bool) -> Status:
-    if found.failed or any(item.not_proved for item in (*found.analyses, *found.changes)):
+def _status(batch: BatchResult, whole: Growth | None, *, has_findings: bool) -> Status:
+    if batch.failed or any(item.not_proved for item in (*batch.analyses, *batch.changes)):
         return "unknown"
-    has_grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in found.pairs))
-    is_wrong = any(advice.has_other_rows or advice.is_refused for advice in found.analyses)
+    has_grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in batch.pairs))
+    is_wrong = any(advice.has_other_rows or advice.is_refused for advice in batch.analyses)
     return "warning" if has_findings or has_grown or is_wrong else "ok"
 
 
@@ -76,24 +76,24 @@ def _change_warnings(changes: Sequence[Change]) -> Iterator[str]:
         yield f"the rows of {format_list(moved)} are written to another place, or in another way"
 
 
-def _comparison_facts(found: BatchResult, whole: Growth | None) -> dict[str, Any]:
+def _comparison_facts(batch: BatchResult, whole: Growth | None) -> dict[str, Any]:
     return {
         "_times_as_much": whole and whole.times,
-        "_pairs": [_pair(pair) for pair in found.pairs],
-        "_unmeasured": list(found.unmeasured),
-        "_changes": [{**asdict(change), "proof": _as_data(change.proof)} for change in found.changes],
+        "_pairs": [_pair(pair) for pair in batch.pairs],
+        "_unmeasured": list(batch.unmeasured),
+        "_changes": [{**asdict(change), "proof": _as_data(change.proof)} for change in batch.changes],
     }
 
 
-def _compared(found: BatchResult, whole: Growth | None) -> Iterator[str]:
+def _compared(batch: BatchResult, whole: Growth | None) -> Iterator[str]:
     if whole is None:
-        yield from () if found.old is None else ("the two versions were not compared",)
+        yield from () if batch.old is None else ("the two versions were not compared",)
         return
     yield f"this {_reads(whole)}"
-    odd = (p for p in found.pairs if p.growth != whole and (p.has_grown(whole) or p.growth.times == 0))
+    odd = (p for p in batch.pairs if p.growth != whole and (p.has_grown(whole) or p.growth.times == 0))
     yield from (f"{pair.new.statement.name} {_reads(pair.growth)}" for pair in odd)
-    if found.unmeasured:
-        yield f"not counted: what {format_list(found.unmeasured)} may read"
+    if batch.unmeasured:
+        yield f"not counted: what {format_list(batch.unmeasured)} may read"
 
 
 def _reads(growth: Growth) -> str:
@@ -120,11 +120,11 @@ def _statements(suggestion: Suggestion) -> tuple[str, ...]:
 def tables(analyses: Sequence[Analysis]) -> tuple[Table, ...]:
     """Return the tables `findings`, `withdrawn` (findings that a test run refuted) and `queries`."""
 
-    def row(one: Analysis, suggestion: Suggestion) -> dict[str, Any]:
+    def row(analysis: Analysis, suggestion: Suggestion) -> dict[str, Any]:
         problem, proof = suggestion.problem, suggestion.proof
         return {
             "rule": problem.rule,
-            "query": one.statement.name,
+            "query": analysis.statement.name,
             "table": problem.table,
             "what": problem.what,
             "remedy": problem.remedy,

@@ -140,7 +140,7 @@ def _unmatched_in_full_joins(select: Select) -> Iterator[str]:
     """
     groups: list[list[str]] = []
     joins = () if select.tree.args.get("where") else select.tree.args.get("joins") or ()
-    for join in takewhile(lambda one: one.side == "FULL", joins):
+    for join in takewhile(lambda item: item.side == "FULL", joins):
         lacking: dict[str, str] = {}
         for keys in _plain_join_keys(select, join):
             group = next((group for group in groups if set(group) & set(keys)), None)

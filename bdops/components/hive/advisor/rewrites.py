@@ -215,7 +215,7 @@ def implied_keys(query: Query, tables: Mapping[str, Table]) -> Iterator[Split]:
                 continue  # Hive prunes by itself if the condition uses only one table.
             sides = [list(_pinned_keys(query, scope, side, tables)) for side in _sides(condition)]
             for key in {key.alias: key for key, _ in sides[0]}.values():
-                pins = [" AND ".join(text for its, text in side if its.alias == key.alias) for side in sides]
+                pins = [" AND ".join(text for own, text in side if own.alias == key.alias) for side in sides]
                 if all(pins):
                     implied = " OR ".join(dict.fromkeys(pins))
                     yield Split(key, Edit(*place, f"({query.text[slice(*place)]}) AND ({implied})"))

@@ -145,8 +145,10 @@ def _all_partitions(ctx: QueryContext) -> Iterator[Issue]:
 def newest_subqueries(ctx: QueryContext) -> list[Newest]:
     if re.search(r"(?i)\b(?:materialized\s+view|scheduled\s+query)\b", ctx.query.head):
         return []  # Hive stores and reruns their text, so a constant would become stale.
-    found = rewrites.newest_by_subquery(ctx.query, ctx.tables)
-    large = (candidate for candidate in found if len(candidate.filtered.parts) > 1 and is_large(candidate.filtered))
+    subqueries = rewrites.newest_by_subquery(ctx.query, ctx.tables)
+    large = (
+        candidate for candidate in subqueries if len(candidate.filtered.parts) > 1 and is_large(candidate.filtered)
+    )
     return [candidate for candidate in large if not partitions.uses_of_all(ctx.query, ctx.tables, candidate.filtered)]
 
 
@@ -248,11 +250,11 @@ def _count_by_scan(ctx: QueryContext) -> Iterator[Problem]:
 
 def distincts_of(select: exp.Expr) -> int:
     """Count the different DISTINCT aggregates of this SELECT, excluding its subqueries."""
-    found = (node for column in select.expressions for node in column.find_all(exp.Distinct))
+    distincts = (node for column in select.expressions for node in column.find_all(exp.Distinct))
     return len(
         {
             candidate.sql().lower()
-            for candidate in found
+            for candidate in distincts
             if _is_of_a_group(candidate) and candidate.parent_select is select
         }
     )

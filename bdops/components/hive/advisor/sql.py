@@ -170,15 +170,15 @@ def placed(error: str, text: str, shift: int) -> str:
     lines = text.split("\n")
     starts: list[str] = []
 
-    def place(found: re.Match[str]) -> str:
-        line = int(found[2])
-        column = int(found[3]) - shift * (line == 1)
+    def place(match: re.Match[str]) -> str:
+        line = int(match[2])
+        column = int(match[3]) - shift * (line == 1)
         if not 0 < line <= len(lines) or column < 0:
-            return found[0]
+            return match[0]
         # Java counts an emoji as two characters.
         column = len(lines[line - 1].encode("utf-16-le")[: 2 * column].decode("utf-16-le", "ignore"))
         starts.append(lines[line - 1][column : column + 40].strip())
-        return f"{found[1]} {line}:{column}"
+        return f"{match[1]} {line}:{column}"
 
     message = re.sub(r"\b([Ll]ine) (\d+):(\d+)", place, error)
     return f"{message} [at: {starts[0]}]" if starts and starts[0] else message
@@ -190,7 +190,7 @@ def unplaced(error: str) -> str:
 
 
 def without_comments(text: str) -> str:
-    return WORD.sub(lambda found: found[1] or " ", text)
+    return WORD.sub(lambda match: match[1] or " ", text)
 
 
 def _in_one_form(node: exp.Expr) -> exp.Expr:
@@ -219,7 +219,7 @@ def tree_of(text: str) -> exp.Expr | None:
 
 def edited(text: str, edits: Iterable[Edit]) -> str:
     """Apply edits that do not overlap."""
-    for edit in sorted(edits, key=lambda one: -one.start):
+    for edit in sorted(edits, key=lambda item: -item.start):
         text = _apart(_apart(text[: edit.start], edit.text), text[edit.end :])
     return text
 
@@ -312,14 +312,14 @@ def origin(query: Query, scope: Scope, node: exp.Expr, tables: Mapping[str, Tabl
     if not isinstance(node, exp.Column) or node.db or is_of_both_sides(scope.expression, node):
         return None
     # The right side of a semi join is not visible in the WHERE.
-    found = [
+    candidates = [
         Origin(table, alias, node.name)
         for alias, source in scope.sources.items()
         if (node.table == alias or not (node.table or alias in scope.semi_or_anti_join_tables))
         and (table := table_named(query, source, tables))
         and (node.name in table.columns or node.name in table.keys)
     ]
-    return found[0] if len(found) == 1 else None
+    return candidates[0] if len(candidates) == 1 else None
 
 
 def calls(text: str) -> set[str]:

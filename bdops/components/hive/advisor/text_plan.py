@@ -32,18 +32,18 @@ class _Line:
 def stages(lines: Iterable[str]) -> dict[str, Any]:
     """Parse the STAGE PLANS of an EXPLAIN that ran with AS_TEXT. Raises ValueError if they are incomplete."""
     path = [top := _Line(0, "")]
-    for line in _whole(dropwhile(lambda one: one.strip() != "STAGE PLANS:", lines)):
+    for line in _whole(dropwhile(lambda item: item.strip() != "STAGE PLANS:", lines)):
         if line.strip() and (depth := len(line) - len(line.lstrip())):
             while path[-1].depth >= depth:
                 path.pop()
             path[-1].below.append(new := _Line(depth, line.strip()))
             path.append(new)
-    found = {stage.text.removeprefix("Stage: "): _named(stage.below) for stage in top.below}
+    by_stage = {stage.text.removeprefix("Stage: "): _named(stage.below) for stage in top.below}
     # A constant can look like a plan line. Whatever follows it would be lost, including a join without a key.
-    is_cut = not all(_END.search(str(scan)) for scan in operators(found, "TableScan"))
-    if is_cut or not found or not all(stage.text.startswith("Stage: ") for stage in top.below):
+    is_cut = not all(_END.search(str(scan)) for scan in operators(by_stage, "TableScan"))
+    if is_cut or not by_stage or not all(stage.text.startswith("Stage: ") for stage in top.below):
         raise ValueError("its text is cut, perhaps by a line break in a constant")
-    return found
+    return by_stage
 
 
 def _whole(lines: Iterable[str]) -> list[str]:
@@ -66,16 +66,16 @@ def _named(lines: Iterable[_Line]) -> dict[str, Any]:
 
 def _fields(lines: Iterable[_Line]) -> dict[str, Any]:
     """Parse a vertex or operator. A line that is not `name: value` starts a child operator."""
-    found: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     children = []
     for line in lines:
         if not (text := _FIELD.fullmatch(line.text)):
             children.append(_named([line]))
         elif text[1].endswith(" Tree:"):  # A merge join has one tree for each side.
-            found.setdefault(text[1], []).extend(_named([child]) for child in line.below)
+            fields.setdefault(text[1], []).extend(_named([child]) for child in line.below)
         else:
-            found[text[1]] = _value(text[1], text[2], line.below)
-    return found | ({"children": children if children[1:] else children[0]} if children else {})
+            fields[text[1]] = _value(text[1], text[2], line.below)
+    return fields | ({"children": children if children[1:] else children[0]} if children else {})
 
 
 def _value(name: str, text: str | None, below: list[_Line]) -> object:

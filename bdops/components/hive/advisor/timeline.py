@@ -164,10 +164,10 @@ class Moment:
 def slow_steps(lines: Sequence[str]) -> list[Match]:
     """Return each kind of step that took a minute or more, with its count and newest line."""
     lines = [line for line in lines if not _NO_NUMBER.search(line)]
-    found = [*_phases(lines), *_vertices(lines), *(vertex for run in _runs(lines) for vertex in _run_waits(run))]
-    found = found or list(_longest_vertex(lines))
+    slow = [*_phases(lines), *_vertices(lines), *(vertex for run in _runs(lines) for vertex in _run_waits(run))]
+    slow = slow or list(_longest_vertex(lines))
     by_advice: dict[str, list[tuple[Wait, str]]] = defaultdict(list)
-    for wait, line in found:
+    for wait, line in slow:
         by_advice[wait.advice].append((wait, line.strip()))
     return [
         Match(LogRule(id="hive.slow_step", meaning=some[-1][0].what, advice=a), len(some), some[-1][1])
@@ -177,25 +177,25 @@ def slow_steps(lines: Sequence[str]) -> list[Match]:
 
 def _phases(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
     for pattern, what, advice in _PHASES:
-        for found in filter(None, map(re.compile(pattern).search, lines)):
-            if (seconds := int(found["s"] or int(found["ms"]) / 1000)) >= LONG_S:
-                yield Wait(what.format(format_duration(seconds)), advice), found.string
+        for match in filter(None, map(re.compile(pattern).search, lines)):
+            if (seconds := int(match["s"] or int(match["ms"]) / 1000)) >= LONG_S:
+                yield Wait(what.format(format_duration(seconds)), advice), match.string
 
 
 def _vertices(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
-    for found in filter(None, map(_VERTEX_TIMES.search, lines)):
-        cpu_ms, gc_ms, rows_in, rows_out = (int(number.replace(",", "")) for number in found.groups()[2:])
+    for match in filter(None, map(_VERTEX_TIMES.search, lines)):
+        cpu_ms, gc_ms, rows_in, rows_out = (int(number.replace(",", "")) for number in match.groups()[2:])
         if gc_ms >= max(LONG_S * 1000, LARGE_SHARE * cpu_ms):
-            what = f"the tasks of {found[1]} collected garbage for {format_duration(gc_ms / 1000)}"
+            what = f"the tasks of {match[1]} collected garbage for {format_duration(gc_ms / 1000)}"
             advice = (
                 "Raise `hive.tez.container.size`, or broadcast less: `hive.auto.convert.join.noconditionaltask.size`"
             )
-            yield Wait(what, advice), found.string
+            yield Wait(what, advice), match.string
         if cpu_ms >= LONG_S * 1000 and rows_out >= 10 * rows_in > 0:
             advice = (
                 "A join whose key repeats on both sides, a LATERAL VIEW or grouping sets do that: `bdops hive advise`"
             )
-            yield Wait(f"{found[1]} made {rows_out:,} rows of {rows_in:,}", advice), found.string
+            yield Wait(f"{match[1]} made {rows_out:,} rows of {rows_in:,}", advice), match.string
 
 
 def _longest_vertex(lines: Sequence[str]) -> Iterator[tuple[Wait, str]]:
@@ -217,7 +217,7 @@ def _runs(lines: Sequence[str]) -> Iterator[list[str]]:
     """Yield the lines of each statement. A server's log interleaves statements, which differ by thread."""
     by_thread: dict[str, list[str]] = defaultdict(list)
     for line in lines:
-        thread = found[0] if (found := _THREAD.search(line)) else ""
+        thread = match[0] if (match := _THREAD.search(line)) else ""
         if _BEGINS.search(line):
             yield by_thread.pop(thread, [])
         by_thread[thread].append(line)
@@ -258,13 +258,13 @@ def _waits(moments: Sequence[Moment]) -> Iterator[tuple[Wait, str]]:
             yield Wait(f"after {format_duration(int(elapsed[1]))}, {wait.what}", wait.advice), moments[0].line
         return
     seconds: dict[Wait | None, float] = defaultdict(float)
-    for one, then in pairwise(moments):
-        if one.is_done and not then.is_done:
+    for first, then in pairwise(moments):
+        if first.is_done and not then.is_done:
             continue
-        if one.at_s is not None and then.at_s is not None:
-            seconds[one.wait] += max(then.at_s - one.at_s, 0)
-        elif one.line == then.line:
-            seconds[one.wait] += PRINTED_EVERY_S
+        if first.at_s is not None and then.at_s is not None:
+            seconds[first.wait] += max(then.at_s - first.at_s, 0)
+        elif first.line == then.line:
+            seconds[first.wait] += PRINTED_EVERY_S
     for wait, line in {moment.wait: moment.line for moment in moments}.items():
         if wait and seconds[wait] >= max(wait.least_s, LARGE_SHARE * sum(seconds.values())):
             yield Wait(f"for {format_duration(seconds[wait])}, {wait.what}", wait.advice), line
@@ -303,8 +303,8 @@ def _moments(run: Sequence[str]) -> Iterator[Moment]:
 
 def _time_of(line: str) -> float | None:
     with suppress(ValueError):
-        if found := _TIME.search(line):
-            return datetime.fromisoformat(f"{found[1]}T{found[2]}Z").timestamp()
+        if match := _TIME.search(line):
+            return datetime.fromisoformat(f"{match[1]}T{match[2]}Z").timestamp()
     return None
 
 

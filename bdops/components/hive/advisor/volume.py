@@ -19,10 +19,10 @@ def scanned_bytes(each: Sequence[QueryContext]) -> Counter[str]:
         for table in (table for table in seen.tables.values() if table.is_countable):
             times = _times(seen, table)
             most |= Counter({(table.full_name, part.name): round(times * part.known_bytes) for part in table.parts})
-    found: Counter[str] = Counter()
+    sizes: Counter[str] = Counter()
     for (name, _), size in most.items():
-        found[name] += size
-    return found
+        sizes[name] += size
+    return sizes
 
 
 def is_sized(ctx: QueryContext) -> bool:

@@ -25,14 +25,14 @@ def program(name: str, bin_dir: str | None = None) -> str:
     """Return the path of the newest psql, pg_dump, initdb or similar. Raises ConfigError if it is not installed."""
     versions = [folder for place in PLACES for folder in Path("/").glob(place)]
     versions.sort(key=lambda folder: -int("".join(filter(str.isdigit, folder.parent.name.split(".")[0])) or 0))
-    found = shutil.which(name, path=bin_dir or os.pathsep.join([*map(str, versions), os.environ.get("PATH", "")]))
-    if found is None:
+    executable = shutil.which(name, path=bin_dir or os.pathsep.join([*map(str, versions), os.environ.get("PATH", "")]))
+    if executable is None:
         raise ConfigError(
             f"{name} of PostgreSQL is not " + (f"in {bin_dir}" if bin_dir else "installed on this machine"),
             hint="apt-get install postgresql (Fedora: dnf install postgresql-server), or set `database.bin_dir`",
             code="HIVE_NO_POSTGRESQL",
         )
-    return found
+    return executable
 
 
 def environment(database: Database, timeout_s: float) -> dict[str, str]:
@@ -59,7 +59,7 @@ def environment(database: Database, timeout_s: float) -> dict[str, str]:
 def failure(database: Database, name: str, message: str) -> BdopsError:
     """Convert a program's error output to an exception."""
     where = database.where
-    lines = [line.strip() for line in message.splitlines() if line.strip()] or ["it said nothing"]
+    lines = [line.strip() for line in message.splitlines() if line.strip()] or ["no error output"]
     text = next((line for line in lines if "error:" in line.lower()), lines[0]).rpartition(" failed: ")[2]
     if name == "pg_dump" and (denied := re.search(r"permission denied for (schema|table|sequence) ", message)):
         right = "USAGE on that schema, and SELECT on all in it" if denied[1] == "schema" else "SELECT on it"

@@ -80,7 +80,7 @@ def read_locks(settings: Settings, namespaces: Sequence[str], timeout_s: float) 
             with suppress(NoNodeError):  # The lock was released in the meantime.
                 yield path, asked.get(timeout=timeout_s)
 
-    found, seen = [], 0
+    locks_read, seen = [], 0
     with _session(settings, ", ".join(namespaces), timeout_s) as client:
         for root in namespaces:
             level = [root]
@@ -91,9 +91,11 @@ def read_locks(settings: Settings, namespaces: Sequence[str], timeout_s: float) 
                 if (seen := seen + len(below)) > MOST_ZNODES:
                     raise StateUnknown(f"{root} has more than {MOST_ZNODES:,} znodes, and bdops reads no more")
                 locks = {path for path in below if _LOCK.fullmatch(path.rpartition("/")[2])}
-                found += [_lock(root, path, *reported) for path, reported in answers(client.get_async, sorted(locks))]
+                locks_read += [
+                    _lock(root, path, *reported) for path, reported in answers(client.get_async, sorted(locks))
+                ]
                 level = [path for path in below if path not in locks]
-    return tuple(found)
+    return tuple(locks_read)
 
 
 def _lock(root: str, path: str, data: bytes | None, stat: Any) -> ZooKeeperLock:

@@ -65,12 +65,12 @@ class FrontPage:
             if shown.get("queryString", "UNKNOWN") != "UNKNOWN" and not shown.get("taskDisplays")
         ]
         # Statements that wait for the compiler have no text yet, so the compiling one is among the youngest.
-        unclear.sort(key=lambda one: one["elapsedTime"])
+        unclear.sort(key=lambda item: item["elapsedTime"])
         asked, stages = unclear[:EACH_END] + unclear[EACH_END:][-EACH_END:], {}
         with suppress(BdopsError):
-            for one in asked:
-                page = self._web.ask(f"/query_page.html?operationId={one['operationId']}").body
-                stages[one["operationId"]] = profile(page).get(parse.STAGE)
+            for item in asked:
+                page = self._web.ask(f"/query_page.html?operationId={item['operationId']}").body
+                stages[item["operationId"]] = profile(page).get(parse.STAGE)
         return [{**entry, parse.STAGE: stages.get(entry["operationId"])} for entry in entries]
 
     @cached_property
@@ -140,15 +140,15 @@ def tables(page: bytes) -> dict[str, list[Row]]:
     """
     from selectolax.lexbor import LexborHTMLParser
 
-    found: dict[str, list[Row]] = {}
+    by_field: dict[str, list[Row]] = {}
     for section in LexborHTMLParser(page.decode(errors="replace")).css("section"):
         title = "".join(heading.text() for heading in section.css("h2")).strip()
         for field in (field for field, end in TITLES.items() if title.endswith(end)):
             names, *rows, total = ([_cell(cell) for cell in line.css("th, td")] for line in section.css("tr"))
             if not "".join(total).startswith("Total number"):
                 raise ValueError(f"{title} in {PAGE} is cut short")
-            found[field] = [dict(zip(names, row, strict=True)) for row in rows]
-    return found
+            by_field[field] = [dict(zip(names, row, strict=True)) for row in rows]
+    return by_field
 
 
 def profile(page: bytes) -> Row:
@@ -157,13 +157,13 @@ def profile(page: bytes) -> Row:
 
     whole = LexborHTMLParser(page.decode(errors="replace"))
     lines = (line.css("td") for line in whole.css("#tab_baseProfile tr"))
-    found = {_cell(cells[0]): _cell(cells[1]) for cells in lines if len(cells) == 2}
+    profile_rows = {_cell(cells[0]): _cell(cells[1]) for cells in lines if len(cells) == 2}
     # The compiler's timings appear once it has finished (Driver.compileInternal).
     for section in whole.css("#tab_perfLogging section"):
         if "Compile-Time Perf-Logger" in "".join(heading.text() for heading in section.css("h3")):
             has_tasks = bool(whole.css("#tab_stages td"))
-            found[parse.STAGE] = "executing" if has_tasks else "compiled" if section.css("td") else "compiling"
-    return found
+            profile_rows[parse.STAGE] = "executing" if has_tasks else "compiled" if section.css("td") else "compiling"
+    return profile_rows
 
 
 def zone_named(name: str) -> tzinfo:

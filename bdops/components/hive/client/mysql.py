@@ -38,14 +38,14 @@ _ERROR = re.compile(r"(?:ERROR|[Ee]rror:?) (\d{4})\b|\((\d{4})\)$")
 def program(name: str, bin_dir: str | None = None) -> str:
     """Return the path of a program in NAMES, under either name. Raises ConfigError if it is not installed."""
     path = bin_dir or os.pathsep.join([os.environ.get("PATH", ""), *PLACES])
-    found = shutil.which(NAMES[name], path=path) or shutil.which(name, path=path)
-    if found is None:
+    executable = shutil.which(NAMES[name], path=path) or shutil.which(name, path=path)
+    if executable is None:
         raise ConfigError(
             f"{name} of MySQL or MariaDB is not " + (f"in {bin_dir}" if bin_dir else "installed on this machine"),
             hint="apt-get install mariadb-server (Fedora: dnf install mariadb-server), or set `database.bin_dir`",
             code="HIVE_NO_MYSQL",
         )
-    return found
+    return executable
 
 
 @cache
@@ -88,9 +88,9 @@ def environment(database: Database) -> dict[str, str]:
 
 def failure(database: Database, name: str, message: str) -> BdopsError:
     """Convert a program's error output to an exception."""
-    lines = [line.strip() for line in message.splitlines() if line.strip()] or ["it said nothing"]
-    found = next(filter(None, map(_ERROR.search, lines)), None)
-    text, number = (found.string[:300], int(found[1] or found[2])) if found else (lines[-1][:300], 0)
+    lines = [line.strip() for line in message.splitlines() if line.strip()] or ["no error output"]
+    match = next(filter(None, map(_ERROR.search, lines)), None)
+    text, number = (match.string[:300], int(match[1] or match[2])) if match else (lines[-1][:300], 0)
     if number in DENIED:
         return NotAuthorised(text, where=database.where, hint="see `database` of Hive in the inventory")
     if number in NO_CONNECTION:

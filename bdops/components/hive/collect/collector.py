@@ -294,16 +294,16 @@ def _probe_metastore(instance: Instance, timeout_s: float) -> dict[str, Any]:
             times.append(_ms(partial(metastore.call, "get_all_databases")))
         # Hive 2 logs an error for any other name.
         keys = [key for key in METASTORE_CONF if key.startswith("hive.") or not metastore.before_3]
-        found = {
+        result_fields = {
             "canary_ms": statistics.median(times),
             "version": "2.x or older" if metastore.before_3 else optional_call("getVersion"),
         }
         conf = {}
         for key in keys:
             if time.monotonic() + max(times) / 1000 > ends:  # A slow metastore must not be reported as down.
-                return found | {"conf_is_late": True}
+                return result_fields | {"conf_is_late": True}
             conf[key] = optional_call("get_config_value", key, "")
-        return found | {"conf": {key: value for key, value in conf.items() if value}}
+        return result_fields | {"conf": {key: value for key, value in conf.items() if value}}
 
 
 def read_database(settings: Database | None, timeout_s: float) -> DatabaseState:

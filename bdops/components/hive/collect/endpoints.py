@@ -42,8 +42,12 @@ def _database(database: Database, timeout_s: float) -> str:
 
 
 def _discovery(settings: Settings, timeout_s: float) -> str:
-    found = read_discovery(settings, timeout_s)
-    return f"{plural(len(found.znodes), 'server')} in {found.path}" if found.exists else f"it has no {found.path}"
+    discovery = read_discovery(settings, timeout_s)
+    return (
+        f"{plural(len(discovery.znodes), 'server')} in {discovery.path}"
+        if discovery.exists
+        else f"it has no {discovery.path}"
+    )
 
 
 def _own_ports(instance: Instance) -> Sequence[Endpoint]:

@@ -150,11 +150,11 @@ def _read(metastore: Metastore) -> Reading:
 
 def disagreements(first: Mapping[str, Reading], later: Mapping[str, Reading]) -> tuple[Disagreement, ...]:
     """Compare two readings of each metastore, so that changes between the requests do not count."""
-    found = {}
+    by_metastore = {}
     for name, other in permutations(first, 2):
-        own, its = later[name][1], first[other][1]
+        own, other_id = later[name][1], first[other][1]
         if lacks := sorted((first[other][0] & later[other][0]) - first[name][0] - later[name][0]):
-            found[name] = Disagreement(name=name, other=other, lacks=f"the database {format_list(lacks, 3)}")
-        elif own is not None and its is not None and own < its:
-            found[name] = Disagreement(name=name, other=other, lacks=f"transaction {its}")
-    return tuple(found.values())
+            by_metastore[name] = Disagreement(name=name, other=other, lacks=f"the database {format_list(lacks, 3)}")
+        elif own is not None and other_id is not None and own < other_id:
+            by_metastore[name] = Disagreement(name=name, other=other, lacks=f"transaction {other_id}")
+    return tuple(by_metastore.values())

@@ -69,8 +69,8 @@ def read_processes(deployment: Deployment, timeout_s: float, pool: SshPool | Non
     if pool and asked:
         # A slow login continues after SSH_S, because other readers wait for the same connection.
         tasks = {instance.name: partial(_process, pool, instance, timeout_s) for instance in asked}
-        found = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
-        values, unread = found.values, found.unread
+        results = read_all(tasks, timeout_s=min(timeout_s, request_timeout(SSH_S)))
+        values, unread = results.values, results.unread
     return tuple(
         values.get(metastore.name)
         or Process(name=metastore.name, error=unread.get(metastore.name, "the inventory says `ssh: none`"))
@@ -85,15 +85,15 @@ def _process(pool: SshPool, metastore: Instance, timeout_s: float) -> Process:
     with suppress(OSError):
         addresses |= addresses_of(metastore.host.address)
     port = metastore.settings.port
-    found = read_listener(pool, metastore, port=port, addresses=addresses, word=METASTORE, timeout_s=timeout_s)
+    listener = read_listener(pool, metastore, port=port, addresses=addresses, word=METASTORE, timeout_s=timeout_s)
     return Process(
         name=metastore.name,
-        pid=found.pid,
-        connections=sum(found.peers.values()),
-        half_closed=found.half_closed,
-        clients=dict(Counter(found.peers).most_common(KEPT)),
-        heap=Heap(**asdict(found.collections)) if found.collections else None,
-        error=found.untold,
+        pid=listener.pid,
+        connections=sum(listener.peers.values()),
+        half_closed=listener.half_closed,
+        clients=dict(Counter(listener.peers).most_common(KEPT)),
+        heap=Heap(**asdict(listener.collections)) if listener.collections else None,
+        error=listener.untold,
     )
 
 

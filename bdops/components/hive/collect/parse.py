@@ -82,8 +82,8 @@ def from_millis(ms: int | None) -> datetime | None:
 
 def conf(page: str, keys: Iterable[str]) -> dict[str, str]:
     """Extract these settings from the XML of `/conf`."""
-    found = {key: re.search(rf"<name>{re.escape(key)}</name>\s*<value>([^<]*)<", page) for key in keys}
-    return {key: unescape(value[1]) for key, value in found.items() if value}
+    matches = {key: re.search(rf"<name>{re.escape(key)}</name>\s*<value>([^<]*)<", page) for key in keys}
+    return {key: unescape(value[1]) for key, value in matches.items() if value}
 
 
 def metrics(page: Mapping[str, Any]) -> Metrics:
@@ -198,7 +198,7 @@ def queries(page: Sequence[Mapping[str, Any]]) -> tuple[Query, ...]:
 
 def transactions(answer: Any) -> Transactions:
     """Parse `get_open_txns_info`, which also lists aborted transactions."""
-    still_open = sorted((txn for txn in answer.open_txns if txn.state == OPEN), key=lambda one: one.id)
+    still_open = sorted((txn for txn in answer.open_txns if txn.state == OPEN), key=lambda item: item.id)
     return Transactions(
         newest_id=answer.txn_high_water_mark,
         open=len(still_open),
@@ -218,7 +218,7 @@ def transactions(answer: Any) -> Transactions:
 
 def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
     """Parse `show_locks`, and merge its per-partition entries into one for each lock and table."""
-    found = (
+    parsed = (
         Lock(
             id=entry.lockid,
             table=".".join(filter(None, (entry.dbname, entry.tablename))),
@@ -236,7 +236,7 @@ def locks(entries: Iterable[Any] | None) -> tuple[Lock, ...]:
         if entry.state in (ACQUIRED, WAITING)
     )
     # The last entry wins, so sort writers and entries that name their blocker to the end.
-    ranked = sorted(found, key=lambda lock: (lock.id, lock.blocked_by is not None, not lock.only_reads))
+    ranked = sorted(parsed, key=lambda lock: (lock.id, lock.blocked_by is not None, not lock.only_reads))
     return tuple({(lock.id, lock.table): lock for lock in ranked}.values())
 
 
@@ -245,7 +245,7 @@ def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
     history = defaultdict(list)
     for entry in sorted(entries, key=lambda entry: -(entry.id or 0)):
         history[f"{entry.dbname}.{entry.tablename}", entry.partitionname].append(entry)
-    found = []
+    parsed = []
     for (table, partition), (newest, *earlier) in history.items():
         tried = [entry for entry in (newest, *earlier) if entry.state not in NOT_TRIED]
         failed = tried[: next((n for n, entry in enumerate(tried) if entry.state != "failed"), len(tried))]
@@ -253,7 +253,7 @@ def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
             from_millis(entry.start) or from_millis(entry.enqueueTime) for entry in tried if entry.state == UNCLEANED
         )
         ends = (entry.nextTxnId for entry in tried if entry.state == UNCLEANED)
-        found.append(
+        parsed.append(
             Compaction(
                 id=newest.id or 0,
                 table=table,
@@ -270,4 +270,4 @@ def compactions(entries: Iterable[Any]) -> tuple[Compaction, ...]:
                 error=root_error((failed[0] if failed else newest).errorMessage),
             )
         )
-    return tuple(found)
+    return tuple(parsed)

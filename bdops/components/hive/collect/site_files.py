@@ -41,8 +41,8 @@ def read_site_files(deployment: Deployment, timeout_s: float, pool: SshPool | No
         limit_s = min(timeout_s, request_timeout(READ_S))
         addresses = {instance.host.name.lower(): instance.host.address.lower() for instance in deployment.instances}
         tasks = {instance.name: partial(_site_file, pool, instance, addresses, limit_s) for instance in asked}
-        found = read_all(tasks, timeout_s=limit_s)
-        files |= {**found.values, **{name: replace(files[name], error=why) for name, why in found.unread.items()}}
+        results = read_all(tasks, timeout_s=limit_s)
+        files |= {**results.values, **{name: replace(files[name], error=why) for name, why in results.unread.items()}}
     return tuple(files.values())
 
 
@@ -91,19 +91,19 @@ def parse_site_file(
 def _with_url(file: SiteFile, url: str, database: Database, addresses: Mapping[str, str]) -> SiteFile:
     if other := _OTHER_KIND.match(url):
         return replace(file, database="other database", url=other[0])
-    if not (found := _URL.match(url)):
+    if not (match := _URL.match(url)):
         return file
     if named := re.search(r"[?&]currentSchema=(\w+)(?:&|$)", url):
         file = replace(file, schema=named[1].lower())
-    kind = "postgresql" if found["kind"] == "postgresql" else "mysql"
+    kind = "postgresql" if match["kind"] == "postgresql" else "mysql"
     is_there = any(
         database.address.lower() in (host, addresses.get(host)) and int(port or USUAL_PORTS[kind]) == database.tcp_port
-        for host, _, port in (part.partition(":") for part in found["hosts"].lower().split(","))
+        for host, _, port in (part.partition(":") for part in match["hosts"].lower().split(","))
     )
     # At another address a pooler may know the same database by another name.
-    if kind != database.kind or (is_there and found["name"] != database.name):
-        return replace(file, database="other database", url=found[0])
-    return replace(file, database="same" if is_there else "other address", url=found[0])
+    if kind != database.kind or (is_there and match["name"] != database.name):
+        return replace(file, database="other database", url=match[0])
+    return replace(file, database="same" if is_there else "other address", url=match[0])
 
 
 def _with_login(file: SiteFile, values: Mapping[str, str], user: str, password: str | None) -> SiteFile:

@@ -39,7 +39,7 @@ def read_web(
     settings: Settings = instance.settings
     if settings.web_port is None:
         return {"web_error": "the inventory names no `web_port`"}
-    found: dict[str, Any] = {}
+    result_fields: dict[str, Any] = {}
     began = time.monotonic()
     with Http(
         instance.host.address,
@@ -55,27 +55,27 @@ def read_web(
             try:
                 answer = web.ask(page)
                 if answer.status == 404 and (entries := front_page.entries(field)) is not None:
-                    found[field] = read(entries)
+                    result_fields[field] = read(entries)
                 elif answer.status == 404:
-                    found.setdefault("web_error", f"the server does not know {page}")
+                    result_fields.setdefault("web_error", f"the server does not know {page}")
                 elif answer.status in (401, 403):
-                    found.setdefault("web_error", _web_refusal(settings, page, answer))
+                    result_fields.setdefault("web_error", _web_refusal(settings, page, answer))
                 else:
                     text = answer.expect().body.decode(errors="replace")
                     reported: Any = text if field == "conf" else json.loads(text)
-                    found[field] = read(front_page.with_stages(reported) if read is parse.queries else reported)
+                    result_fields[field] = read(front_page.with_stages(reported) if read is parse.queries else reported)
             except NotHttp as e:
-                found.setdefault(
+                result_fields.setdefault(
                     "web_error", describe_error(e) + ("" if settings.web_tls else ": it may require `web_tls`")
                 )
             except TimedOut as e:
-                found.setdefault("web_error", describe_error(e))
-                found["web_timed_out"] = True
+                result_fields.setdefault("web_error", describe_error(e))
+                result_fields["web_timed_out"] = True
             except (BdopsError, ValueError, KeyError, TypeError, RecursionError) as e:
-                found.setdefault("web_error", describe_error(e))
-        if "metrics" in found and fields == tuple(PAGES) and not web.is_overloaded:
-            found["metrics"] = _with_gc_now(web, found["metrics"], began, began + timeout_s)
-    return found
+                result_fields.setdefault("web_error", describe_error(e))
+        if "metrics" in result_fields and fields == tuple(PAGES) and not web.is_overloaded:
+            result_fields["metrics"] = _with_gc_now(web, result_fields["metrics"], began, began + timeout_s)
+    return result_fields
 
 
 def _with_gc_now(web: Http, first: Metrics, began: float, until: float) -> Metrics:

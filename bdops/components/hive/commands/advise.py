@@ -118,7 +118,7 @@ def _advised(session: Session, request: Request) -> BatchResult:
     return analyze_batch(deployment, request, session.doing, timeout_s=session.timeout_s)
 
 
-def _show(session: Session, found: BatchResult, *, detailed_exitcode: bool) -> None:
+def _show(session: Session, batch: BatchResult, *, detailed_exitcode: bool) -> None:
     """Print the findings as lines before the report. JSON and YAML have them as tables in it."""
     from dataclasses import replace
 
@@ -127,18 +127,18 @@ def _show(session: Session, found: BatchResult, *, detailed_exitcode: bool) -> N
     from bdops.core.sanitize import escaped, sanitize
     from bdops.render.text import TextWriter
 
-    report = reports.report(found)
+    report = reports.report(batch)
     if session.output == "table":
         session.doing(None)
         page = TextWriter(sys.stdout)
-        for line, is_sql in (*reports.lines(*found.analyses), *reports.change_lines(found.changes)):
+        for line, is_sql in (*reports.lines(*batch.analyses), *reports.change_lines(batch.changes)):
             if is_sql:
                 print(Verbatim(escaped(line, lines=True)))  # The user runs this text, so no literal may be hidden.
             else:
                 page.line(sanitize(line, lines=True))
-        if found.old is None and any(advice.suggestions or advice.may_be_wrong for advice in found.analyses):
+        if batch.old is None and any(advice.suggestions or advice.may_be_wrong for advice in batch.analyses):
             page.line(reports.NOT_PROVED)
-        report = replace(report, tables=report.tables[-1:] if found.failed else ())
+        report = replace(report, tables=report.tables[-1:] if batch.failed else ())
     session.show(report)
     if detailed_exitcode and report.status == "warning" and not session.exit_code:
         session.exit_code = ExitCode.CHANGES_PENDING

@@ -87,7 +87,7 @@ def tables(
     accepted = accepted_risks(["hive"], accept_risk)
     limits = _limits(session, within, between) if fix else None
     deployment = session.deployment("hive", None)
-    found = overview.read_overview(
+    summary = overview.read_overview(
         deployment,
         pattern,
         session.doing,
@@ -96,12 +96,12 @@ def tables(
         columns=column_statistics,
         timeout_s=session.timeout_s,
     )
-    _tell_notes(session, overview.note_lines(found, top), to_stdout=problems and not fix)
+    _print_notes(session, overview.note_lines(summary, top), to_stdout=problems and not fix)
     if limits:
-        _fix(session, found, top, exclude or (), limits, accepted, detailed_exitcode=detailed_exitcode)
+        _fix(session, summary, top, exclude or (), limits, accepted, detailed_exitcode=detailed_exitcode)
     else:
-        session.show(overview.problems_report(found, top) if problems else overview.tables_report(found))
-        if detailed_exitcode and (found.problems or found.notes) and not session.exit_code:
+        session.show(overview.problems_report(summary, top) if problems else overview.tables_report(summary))
+        if detailed_exitcode and (summary.problems or summary.notes) and not session.exit_code:
             session.exit_code = ExitCode.CHANGES_PENDING
 
 
@@ -123,7 +123,7 @@ def _require_table_patterns(patterns: Sequence[str]) -> None:
             )
 
 
-def _tell_notes(session: Session, lines: Sequence[str], *, to_stdout: bool) -> None:
+def _print_notes(session: Session, lines: Sequence[str], *, to_stdout: bool) -> None:
     """Print notes to stdout if they are part of the answer, so that a redirected report has them."""
     from bdops.core.sanitize import sanitize
     from bdops.render.text import TextWriter
@@ -146,7 +146,7 @@ def _limits(session: Session, within_s: float | None, between: str | None) -> Li
 
 def _fix(
     session: Session,
-    found: Overview,
+    summary: Overview,
     top: int,
     exclude: Sequence[str],
     limits: Limits,
@@ -156,8 +156,8 @@ def _fix(
 ) -> None:
     from bdops.components.hive.advisor.tables import fix, overview
 
-    plan = fix.plan_fixes(session.deployment("hive", None), found.problems, top, exclude)
-    session.show_first(overview.problems_report(found, top))
+    plan = fix.plan_fixes(session.deployment("hive", None), summary.problems, top, exclude)
+    session.show_first(overview.problems_report(summary, top))
     for note in plan.notes:
         session.say(note)
     plan_and_run(

@@ -123,8 +123,8 @@ def owns_znode(server: Server, znode: str, addresses_of: Callable[[str], Iterabl
 
 def is_registered(state: HiveState, server: Server) -> bool | None:
     """Return whether a HiveServer2 is registered in ZooKeeper, or None if discovery is unused or was not read."""
-    found = state.discovery
-    return bool(znodes_of(server, found.znodes)) if found and found.path else None
+    discovery = state.discovery
+    return bool(znodes_of(server, discovery.znodes)) if discovery and discovery.path else None
 
 
 def metastore_addresses(server: Server) -> list[str]:

@@ -45,44 +45,44 @@ def locations(deployment: Deployment, first: str) -> catalog.Locations:
         return catalog.locations(metastore, first)
 
 
-def locations_for(deployment: Deployment, found: catalog.Locations, table: str) -> catalog.Locations:
+def locations_for(deployment: Deployment, known: catalog.Locations, table: str) -> catalog.Locations:
     """Call `catalog.with_all_parts` on any metastore that answers."""
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(collect.ANSWER_S)) as metastore:
-        return catalog.with_all_parts(metastore, found, table)
+        return catalog.with_all_parts(metastore, known, table)
 
 
 def losses(deployment: Deployment, args: Compact, located: catalog.Locations) -> dict[str, str]:
     """Return what this compaction could lose, by gate rule. Raises OperationFailed, CallFailed or Unreachable."""
     table = table_to_compact(with_role(deployment, METASTORE), args)
     part = Part(name=args.partition or "")
-    found, unread = _risks_from_server(deployment, table, part)
+    risks, unread = _risks_from_server(deployment, table, part)
     see = f"See `{command('bdops hive tables', args.table, '--problems')}`"
     if located.unread:
-        found[TABLES_UNKNOWN] = (
+        risks[TABLES_UNKNOWN] = (
             f"not all tables of {format_list(located.unread, 3)} were read ({next(iter(located.unread.values()))}). "
             f"Make sure that none of them, and none of their partitions, has its LOCATION in {table.location}"
         )
     if others := compaction.sharers(table, part, located.folders):
-        found[SHARED_FOLDER] = (
+        risks[SHARED_FOLDER] = (
             f"its files are also those of {format_list(others, 3)}. A compaction can delete or hide their "
             "rows. Copy those into a new table first. Do not drop a table or a partition there, because that "
             "can delete the directory"
         )
     if cut := compaction.cut_columns(table, part):
-        found[FIELDS_LOST] = (
+        risks[FIELDS_LOST] = (
             f"an ALTER has changed {format_list(cut, 3)}. Any value that does not fit is lost permanently. "
             "Restore the table's old columns, or copy the partition's files first"
         )
     if why := "; ".join((*unread, *compaction.lost_rows(table, part, minor=args.minor))):
         copy = f"Write a copy of the table instead, as ORC and after `{statements.ROW_BY_ROW}`"
-        found[ROWS_LOST] = f"{why}. {see if table.moved else copy}"
+        risks[ROWS_LOST] = f"{why}. {see if table.moved else copy}"
     if compaction.loses_fields(table):
-        found[FIELDS_LOST] = (
+        risks[FIELDS_LOST] = (
             "its files are rewritten as Hive reads them. Fields without a column are dropped, as after a "
             "rename. Values that do not fit their type become NULL. Copy its files first if they are the only "
             "copy"
         )
-    return found
+    return risks
 
 
 def _risks_from_server(deployment: Deployment, table: Table, part: Part) -> tuple[dict[str, str], list[str]]:
@@ -135,11 +135,11 @@ def _lost_files(deployment: Deployment, server: Server, table: Table) -> dict[st
     """Return the files that the cleaner could delete. It also runs after a minor compaction."""
     if collect.is_cut_off(server, address := address_of(next(iter(table.moved.values()), table.location))):
         return _not_listed(collect.cut_off(address))
-    if not (found := collect.stray_files(server, table)):
+    if not (listing := collect.stray_files(server, table)):
         return _not_listed(
             "it is missing, huge or oddly named, Hive may not read all of it, or HiveServer2 refuses `dfs`"
         )
-    folder, strays = found
+    folder, strays = listing
     lost = {}
     if strays:
         lost[STRAY_FILES] = (

@@ -15,6 +15,6 @@ from bdops.lab.lab import Lab
 
 if __name__ == "__main__":
     name, host, count = sys.argv[2:]
-    one = servers.instance(Lab.open(name), SERVER, host)
-    held = [Server(one, timeout_s=120) for _ in range(int(count))]
+    instance = servers.instance(Lab.open(name), SERVER, host)
+    held = [Server(instance, timeout_s=120) for _ in range(int(count))]
     signal.pause()

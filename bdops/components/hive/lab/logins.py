@@ -30,14 +30,14 @@ def name_of(lab: Lab, host: str) -> str:
 
 def site(lab: Lab, role: str, host: str, own: Path) -> dict[str, object]:
     """Return the authentication and TLS settings for a hive-site.xml in the directory `own`."""
-    found: dict[str, object] = {}
+    extra: dict[str, object] = {}
     if lab.secure:
-        found |= _tls(lab, role, own)
+        extra |= _tls(lab, role, own)
     if lab.kerberos:
-        found |= _kerberos(lab, role, host)
+        extra |= _kerberos(lab, role, host)
     elif lab.secure and role != METASTORE:
-        found |= BY_PASSWORD
-    return found
+        extra |= BY_PASSWORD
+    return extra
 
 
 def _tls(lab: Lab, role: str, own: Path) -> dict[str, object]:
@@ -135,14 +135,14 @@ def java_options(lab: Lab) -> list[str]:
 
 def inventory(lab: Lab) -> dict[str, Any]:
     """Return the inventory settings that all servers share."""
-    found: dict[str, Any] = {}
+    extra: dict[str, Any] = {}
     if lab.secure:
-        found |= {"tls": {"ca": str(security.ca_file(lab))}, "web_tls": True, "zookeeper": []}
+        extra |= {"tls": {"ca": str(security.ca_file(lab))}, "web_tls": True, "zookeeper": []}
     if lab.kerberos:
-        found |= {"auth": "kerberos", "kerberos": kdc.inventory(lab)}
+        extra |= {"auth": "kerberos", "kerberos": kdc.inventory(lab)}
     elif lab.secure:
-        found |= {"user": OPERATOR, "password": {"file": str(security.password_file(lab, OPERATOR))}}
-    return found
+        extra |= {"user": OPERATOR, "password": {"file": str(security.password_file(lab, OPERATOR))}}
+    return extra
 
 
 def inventory_of(lab: Lab, host: str) -> dict[str, Any]:

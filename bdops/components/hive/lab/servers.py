@@ -266,12 +266,12 @@ def start_database(lab: Lab) -> None:
     sql(lab, "ALTER DATABASE begun RENAME TO metastore", "postgres")
 
 
-def serves(one: Instance) -> bool:
+def serves(instance: Instance) -> bool:
     """Probe a server. Raises BdopsError if it is not serving."""
-    if METASTORE in one.roles:
-        with Metastore(one, timeout_s=30) as metastore:
+    if METASTORE in instance.roles:
+        with Metastore(instance, timeout_s=30) as metastore:
             return bool(metastore.call("get_all_databases"))
-    with Server(one, timeout_s=60) as server:
+    with Server(instance, timeout_s=60) as server:
         return bool(server.execute("SHOW DATABASES").rows)
 
 

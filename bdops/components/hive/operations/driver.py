@@ -284,9 +284,9 @@ def _znodes(instance: Instance) -> tuple[list[str], list[str]]:
 
     Hive's `--deregister` is not used, because it removes all servers of a version.
     """
-    found = read_discovery(instance.settings, request_timeout(ASK_S))
+    discovery = read_discovery(instance.settings, request_timeout(ASK_S))
     server = Server(name=instance.name, role="hiveserver2", names=names_of(instance))
-    fitting = cluster.znodes_of(server, found.znodes) if found.removable else []
+    fitting = cluster.znodes_of(server, discovery.znodes) if discovery.removable else []
     own = [znode for znode in fitting if cluster.owns_znode(server, znode, resolve_addresses)]
     return own, [znode for znode in fitting if znode not in own]
 

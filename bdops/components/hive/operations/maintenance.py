@@ -81,18 +81,18 @@ def compact_targets(metastore: Metastore, table: str, partitions: Sequence[str],
     database, _, name = table.lower().rpartition(".")
     database = database or "default"
     table = f"{database}.{name}"
-    if not (found := catalog.fetch_table(metastore, table)):
+    if not (thrift_table := catalog.fetch_table(metastore, table)):
         raise UsageError(f"there is no table {table}", hint="Name it as DATABASE.TABLE.")
-    if (found.parameters or {}).get("transactional", "").lower() != "true":
+    if (thrift_table.parameters or {}).get("transactional", "").lower() != "true":
         raise UsageError(f"{table} is not an ACID table: only those are compacted", hint="bdops hive tables --problems")
-    if minor and metastore.before_4 and table_of(found).insert_only:
+    if minor and metastore.before_4 and table_of(thrift_table).insert_only:
         raise UsageError(f"{table} is insert-only: Hive 3 has no minor compaction for that", hint="Omit --minor.")
-    known = metastore.call("get_partition_names", database, name, -1) if found.partitionKeys else []
-    partitions = _resolve_partitions(table, partitions, known, is_partitioned=bool(found.partitionKeys))
+    known = metastore.call("get_partition_names", database, name, -1) if thrift_table.partitionKeys else []
+    partitions = _resolve_partitions(table, partitions, known, is_partitioned=bool(thrift_table.partitionKeys))
     remark = ". On Apache's own Hive, ANALYZE then counts its files" * metastore.before_4
-    if not metastore.before_4 and (why := compaction.why_it_fails(table_of(found), minor=minor)):
+    if not metastore.before_4 and (why := compaction.why_it_fails(table_of(thrift_table), minor=minor)):
         remark = f". Hive 4.0.1 fails this compaction, as {why}"
-    fingerprint = identity.fingerprint(found)
+    fingerprint = identity.fingerprint(thrift_table)
     chosen: list[str | None] = [*dict.fromkeys(partitions)] or [None]
     return [
         Target(
@@ -296,7 +296,7 @@ def _wait_for_end(deployment: Deployment, id: int, args: Compact, context: Actio
     """Wait until the compaction is written or had nothing to do. Raises OperationFailed for any other result."""
     metastores = with_role(deployment, METASTORE)
     queue, worker, looked_at = Rate(UNTAKEN_S), Rate(GONE_S), time.monotonic()
-    sight = ProgressTimeout("the list of compactions")
+    timeout = ProgressTimeout("the list of compactions")
     while True:
         try:
             now = _compaction(metastores, id, args)
@@ -307,10 +307,10 @@ def _wait_for_end(deployment: Deployment, id: int, args: Compact, context: Actio
                 elif now.state == "working":
                     _require_living_worker(deployment, now, worker)
         except Unreachable as e:
-            sight.record(e.message)
+            timeout.record(e.message)
             context.waiting(f"a metastore: {e.message}")
         else:
-            sight.record(None)
+            timeout.record(None)
             is_needless = now.state == "refused" and NOTHING_TO_COMPACT in (now.error or "")
             if is_needless or now.state in ("succeeded", parse.UNCLEANED, OLD_FILES_KEPT):
                 return now
@@ -383,22 +383,22 @@ def _require_living_worker(deployment: Deployment, ours: Compaction, pace: Rate)
 def queue_of(entries: Sequence[Any], id: int) -> tuple[str, int, bool]:
     """Return a compaction's pool, when its workers last started one (ms), and whether any is working."""
     pool = next((entry.poolName for entry in entries if entry.id == id), None) or DEFAULT_POOL
-    its = [
+    queue = [
         entry for entry in entries if (entry.poolName or DEFAULT_POOL) == pool and entry.state not in parse.NOT_TRIED
     ]
-    return pool, max((entry.start or 0 for entry in its), default=0), any(entry.state == "working" for entry in its)
+    return pool, max((entry.start or 0 for entry in queue), default=0), any(entry.state == "working" for entry in queue)
 
 
 def _compaction(metastores: Sequence[Instance], id: int, args: Compact) -> Compaction:
     with any_metastore(metastores, timeout_s=request_timeout(ASK_S)) as metastore:
         # Before Hive 4 the response lists all compactions.
         entries = metastore.call("show_compact", thrift_types().ShowCompactRequest(id)).compacts
-    for found in parse.compactions(entry for entry in entries if entry.id == id):
+    for reported in parse.compactions(entry for entry in entries if entry.id == id):
         # Hive 4's cleaner marks a written compaction 'refused' if it keeps the old files. A worker adds a reason.
         is_written = (
-            found.state == "refused" and not found.error and _keeps_old_files(table_to_compact(metastores, args))
+            reported.state == "refused" and not reported.error and _keeps_old_files(table_to_compact(metastores, args))
         )
-        return replace(found, state=OLD_FILES_KEPT) if is_written else found
+        return replace(reported, state=OLD_FILES_KEPT) if is_written else reported
     raise OperationFailed(
         f"compaction {id} is gone from Hive's list. The table may have been dropped", where=args.table
     )

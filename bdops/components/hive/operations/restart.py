@@ -51,20 +51,20 @@ def targets(state: HiveState, instances: Collection[str], verb: str) -> tuple[Ta
     """Order the servers one at a time, unhealthy ones first. Metastores start before HiveServer2, and stop after."""
     first = SERVER if verb == "stop" else METASTORE
     chosen = [s for s in state.servers or () if s.name in instances]
-    found = []
+    ordered = []
     for rank, server in enumerate(sorted(chosen, key=lambda s: (s.role != first, _serves(s), s.name))):
-        acts, args = [verb], {}
+        actions, args = [verb], {}
         if server.role == SERVER and verb != "start":
             drained = _is_drained(state, server)
-            acts = [DRAIN, verb] if drained else acts
+            actions = [DRAIN, verb] if drained else actions
             if server.failure != "refused":
                 args = {STOP_TAKES_S: IDLE_STOP_S if drained else _grace_s(server)}
         if server.role == SERVER and verb != "stop":
-            acts.append(VERIFY)
-        found.append(
-            Target(name=server.name, acts=tuple(acts), instance=server.name, rank=rank, role=server.role, args=args)
+            actions.append(VERIFY)
+        ordered.append(
+            Target(name=server.name, acts=tuple(actions), instance=server.name, rank=rank, role=server.role, args=args)
         )
-    return tuple(found)
+    return tuple(ordered)
 
 
 def consequences(state: HiveState, instances: Collection[str], verb: str, idle_s: float) -> Iterator[str]:

@@ -47,11 +47,11 @@ class Contents:
 
         A metastore that creates tables on demand may lack some legitimately.
         """
-        found = [f"the table {name}" for name in self.missing]
-        found += [] if self.schema_version else ["a row in VERSION"]
+        missing = [f"the table {name}" for name in self.missing]
+        missing += [] if self.schema_version else ["a row in VERSION"]
         of_tables = ("SDS", "COLUMNS_V2") if self.rows.get("TBLS") else ()
-        found += [f"a row in {name}" for name in of_tables if self.rows.get(name) == 0]
-        return found + ([] if self.rows["DBS"] else ["a row in DBS"])
+        missing += [f"a row in {name}" for name in of_tables if self.rows.get(name) == 0]
+        return missing + ([] if self.rows["DBS"] else ["a row in DBS"])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,7 +81,7 @@ class Driver:
 
 
 def output(
-    argv: Sequence[str], env: Mapping[str, str], failed: Callable[[str], BdopsError], tell: Callable[[int], None]
+    argv: Sequence[str], env: Mapping[str, str], failed: Callable[[str], BdopsError], report_size: Callable[[int], None]
 ) -> Iterator[bytes]:
     """Stream a program's output, and pass the byte count to `tell`. The program is killed when the reader stops."""
     with (
@@ -100,7 +100,7 @@ def output(
         size = silent_s = 0
         try:
             while silent_s < SILENT_S:
-                tell(size)
+                report_size(size)
                 if not select.select([child.stdout], [], [], 1)[0]:
                     silent_s += 1
                 elif part := child.stdout.read(CHUNK_BYTES):

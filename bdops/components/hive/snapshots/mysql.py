@@ -152,8 +152,8 @@ def contents(script: Iterable[bytes]) -> Contents | None:
                 values = (value[0].decode(errors="replace").strip("'") for value in _VALUES.finditer(line))
                 first[table] = dict(zip(columns, values, strict=False))
             counts[table] += _TEXTS.sub(b"", line).count(b"(")
-    found = contents_of(RESTORED, counts, first)
-    return found and replace(found, outside_transaction=tuple(loose))
+    summary = contents_of(RESTORED, counts, first)
+    return summary and replace(summary, outside_transaction=tuple(loose))
 
 
 def require(bin_dir: str | None, folders: Sequence[Path]) -> None:

@@ -49,7 +49,7 @@ def plan_restore_test(
     javac_for(args.java, str(record.state.get("schema_version")))
     target = restore_test_target(record, args, "a temporary database and metastore from it, compared, removed", at)
     # The restore action does the comparison itself, so that its two servers never outlive one action.
-    return Proposal((replace(target, acts=tuple(act for act in target.acts if act != COMPARE)),))
+    return Proposal((replace(target, acts=tuple(action for action in target.acts if action != COMPARE)),))
 
 
 def verify_snapshots(repository: HiveRepository, snapshot: str | None) -> Report:

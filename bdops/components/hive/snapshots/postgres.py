@@ -123,8 +123,8 @@ def contents(script: Iterable[bytes], own_schema: str = "") -> Contents | None:
     counts = _counts(own_rows, children)
     of_hive = (name for name in counts if "DBS" in counts[name] and re.fullmatch(SCHEMA, name))
     schemas = sorted(of_hive, key=lambda name: name != own_schema)
-    found = contents_of(schemas[0], counts[schemas[0]], first[schemas[0]]) if schemas else None
-    return found and replace(found, other_schemas=tuple(schemas[1:]))
+    summary = contents_of(schemas[0], counts[schemas[0]], first[schemas[0]]) if schemas else None
+    return summary and replace(summary, other_schemas=tuple(schemas[1:]))
 
 
 def _read_copy(columns: str, lines: Iterator[str]) -> tuple[int, dict[str, str] | None]:
@@ -209,13 +209,13 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
 def entries_in(listing: str) -> dict[str, str]:
     """Parse `pg_restore --list` into the kind, schema and name of each entry, by its number."""
     # Do not use splitlines: a name can contain a form feed, and could then forge further entries.
-    return {found[1]: found[2] for found in map(_ENTRY.match, listing.split("\n")) if found}
+    return {match[1]: match[2] for match in map(_ENTRY.match, listing.split("\n")) if match}
 
 
 def encoding_of(script: str) -> str:
     """Return a database encoding that accepts all strings of this script."""
-    found = _ENCODING.search(script)
-    return found[1] if found and found[1] not in _ONLY_OF_CLIENTS else "UTF8"
+    match = _ENCODING.search(script)
+    return match[1] if match and match[1] not in _ONLY_OF_CLIENTS else "UTF8"
 
 
 def failures(text: str, entries: Mapping[str, str], schema: str) -> list[str]:

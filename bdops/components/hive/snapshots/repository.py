@@ -73,8 +73,8 @@ class HiveRepository(FileRepository):
         return Measurements(measures, lists_all=None if databases is None else "database ")
 
     def act(self, step: Step, name: str) -> Action:
-        acts = {CREATE: self.creation(self._create), RESTORE_TEST: self.testing(Action(self._drill))}
-        return acts.get(name) or FileRepository.act(self, step, name)
+        actions = {CREATE: self.creation(self._create), RESTORE_TEST: self.testing(Action(self._drill))}
+        return actions.get(name) or FileRepository.act(self, step, name)
 
     def _create(self, step: Step, context: ActionContext) -> None:
         with suppress(BdopsError):  # The dump itself reports any real failure.
@@ -96,7 +96,7 @@ class HiveRepository(FileRepository):
         name = f"{asked.id}{kind.SUFFIX}"
         size, sha256 = self.files.write_file(name, kind.dumped(database, context.waiting))
         try:
-            if (found := kind.read_contents(self.files.folder / name, database)) is None:
+            if (summary := kind.read_contents(self.files.folder / name, database)) is None:
                 raise OperationFailed(
                     f"{database.name} has no table DBS: it is not a metastore's database",
                     where=database.where,
@@ -107,27 +107,29 @@ class HiveRepository(FileRepository):
             raise
         return replace(
             asked,
-            status="partial" if found.lacks else "complete",
-            partial_allowed=bool(found.lacks),
-            error=f"it lacks {format_list(found.lacks)}" if found.lacks else None,
+            status="partial" if summary.lacks else "complete",
+            partial_allowed=bool(summary.lacks),
+            error=f"it lacks {format_list(summary.lacks)}" if summary.lacks else None,
             what=(WHAT,),
             size_bytes=size,
             duration_s=round(time.monotonic() - began, 3),
-            state={FILE: name, SHA256: sha256, KIND: database.kind, **asdict(found)}
+            state={FILE: name, SHA256: sha256, KIND: database.kind, **asdict(summary)}
             | {"database": f"{database.where}/{database.name}"}
             | self._databases(context)
-            | ({IN_PART: [WHAT]} if found.lacks else {}),
+            | ({IN_PART: [WHAT]} if summary.lacks else {}),
         )
 
     def _databases(self, context: ActionContext) -> dict[str, Any]:
         """Return the part of a record with the ID and table count of each Hive database, read just after the dump."""
         database = self.database()
         try:
-            found = (mysql if database.kind == "mysql" else postgres).rows(database, _DATABASES, timeout_s=ASK_S)
+            counts_by_database = (mysql if database.kind == "mysql" else postgres).rows(
+                database, _DATABASES, timeout_s=ASK_S
+            )
         except BdopsError as e:
             context.say(f"the tables of each database could not be counted: {e.message}")
             return {}
-        return {DATABASES: {str(row["name"]): [str(row["id"]), int(row["tables"])] for row in found}}
+        return {DATABASES: {str(row["name"]): [str(row["id"]), int(row["tables"])] for row in counts_by_database}}
 
     def _drill(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, restore_test.RestoreTestArgs)
@@ -142,23 +144,23 @@ def _contents(record: SnapshotRecord) -> Contents:
     return Contents(**{key: record.state[key] for key in Contents.__slots__ if key in record.state})
 
 
-def _cautions(found: Contents, kind: str) -> Iterator[str]:
-    if found.lacks:
+def _cautions(summary: Contents, kind: str) -> Iterator[str]:
+    if summary.lacks:
         yield (
-            f"the dump lacks {format_list(found.lacks)}, so the database may be damaged. A prune keeps the "
+            f"the dump lacks {format_list(summary.lacks)}, so the database may be damaged. A prune keeps the "
             "complete snapshots too"
         )
-    if found.outside_transaction:
+    if summary.outside_transaction:
         yield (
             f"these tables are not InnoDB, so a write to them fails a snapshot: "
-            f"{format_list(found.outside_transaction)}. "
+            f"{format_list(summary.outside_transaction)}. "
             "Convert them with `ALTER TABLE NAME ENGINE=InnoDB`"
         )
-    if found.other_schemas:
+    if summary.other_schemas:
         yield (
-            f"the dump has a metastore's tables in {format_list(found.other_schemas)} too. bdops counts "
+            f"the dump has a metastore's tables in {format_list(summary.other_schemas)} too. bdops counts "
             f"and drills those in "
-            f"{found.schema}. If that is wrong, set `database.schema` in the inventory"
+            f"{summary.schema}. If that is wrong, set `database.schema` in the inventory"
         )
-    if kind == "postgresql" and found.schema != "public":
-        yield f"its schema is {found.schema}. After a restore, set the new database's `search_path` to that"
+    if kind == "postgresql" and summary.schema != "public":
+        yield f"its schema is {summary.schema}. After a restore, set the new database's `search_path` to that"

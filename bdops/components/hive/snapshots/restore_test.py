@@ -91,7 +91,7 @@ def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Co
                 f"{format_list(restored.left_out, 5)}"
             )
         counts = ", ".join(f'(SELECT count(*) FROM {expected.schema}."{name}") AS "{name}"' for name in expected.rows)
-        (found,) = kind.rows(database, f"SELECT {counts}", timeout_s=RESTORE_S)
+        (restored_counts,) = kind.rows(database, f"SELECT {counts}", timeout_s=RESTORE_S)
         with Metastore(start_metastore(args, kind, database, expected, context), timeout_s=ASK_S) as metastore:
             names = {name: metastore.call("get_all_tables", name) for name in metastore.call("get_all_databases")}
             unusable = _unusable(metastore, names, has_transactions=_has_transactions(kind, database, expected))
@@ -112,7 +112,9 @@ def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Co
     finally:
         temp_server.remove(folder)
     wrong = [
-        f"{name} has {found[name]} rows, and had {rows}" for name, rows in expected.rows.items() if found[name] != rows
+        f"{name} has {restored_counts[name]} rows, and had {rows}"
+        for name, rows in expected.rows.items()
+        if restored_counts[name] != rows
     ]
     if (len(names), tables) != (due["databases"], due["tables"]):
         wrong.append(f"the metastore lists {len(names)} databases and {tables} tables, and there are {due}")

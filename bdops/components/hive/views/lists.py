@@ -112,10 +112,14 @@ def sessions(state: HiveState) -> Report:
     rows.sort(key=lambda row: -(row["idle_s"] or 0))
     names = map(Column, ("session", "server", "user", "from", "statements"))
     columns = (*names, Column("age_s", "age", "s"), Column("idle_s", "idle", "s"))
-    found = _report(state, "sessions", Table(name="sessions", columns=columns, rows=rows), plural(len(rows), "session"))
+    report = _report(
+        state, "sessions", Table(name="sessions", columns=columns, rows=rows), plural(len(rows), "session")
+    )
     if idle := sum((row["idle_s"] or 0) >= IDLE_S for row in rows):
-        return replace(found, summary=f"{found.summary}; {idle} idle for {IDLE_S // 60} minutes or more. {KEEPS_ROOM}")
-    return found
+        return replace(
+            report, summary=f"{report.summary}; {idle} idle for {IDLE_S // 60} minutes or more. {KEEPS_ROOM}"
+        )
+    return report
 
 
 def queries(state: HiveState, *, ended: bool = False) -> Report:
@@ -124,7 +128,9 @@ def queries(state: HiveState, *, ended: bool = False) -> Report:
         {"query": q.id, "server": s.short, "user": q.user, "state": "CLOSED" if q.was_left else q.state}
         | {"stage": stage.get(q.id), "elapsed_s": q.elapsed_s, "runtime_s": q.runtime_s, "sql": q.sql, "error": q.error}
         for s in _servers(state)
-        for stage in [{q.id: name for name, its in waits.by_stage(state, s).items() for q in its}]
+        for stage in [
+            {q.id: name for name, queries_in_stage in waits.by_stage(state, s).items() for q in queries_in_stage}
+        ]
         for q in (*(s.queries or ()), *(s.history or ()))
         if q.runs != ended
     ]

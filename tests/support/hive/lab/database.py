@@ -21,7 +21,7 @@ def ids(lab: Lab, *statements: str) -> list[int]:
         return sorted(row[0] for row in [server.execute(statement) for statement in statements][-1].rows)
 
 
-def start_anew(lab: Lab, changed: Mapping[str, str]) -> None:
+def restart_with(lab: Lab, changed: Mapping[str, str]) -> None:
     for role in (SERVER, METASTORE):
         for host in servers.HOSTS[role]:
             lab.stop(role, host)

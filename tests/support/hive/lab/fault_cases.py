@@ -15,15 +15,15 @@ from tests.conftest import Bdops
 
 
 def codes(explained: list[dict[str, Any]]) -> Iterator[str]:
-    for one in explained:
-        yield one["code"]
-        yield from codes(one["because"])
+    for entry in explained:
+        yield entry["code"]
+        yield from codes(entry["because"])
 
 
 def last_causes(explained: list[dict[str, Any]]) -> Iterator[str]:
     """Among Hive's own checks."""
-    for one in explained:
-        yield from list(last_causes(one["because"])) or ([one["code"]] if one["code"].startswith("HIVE_") else [])
+    for entry in explained:
+        yield from list(last_causes(entry["because"])) or ([entry["code"]] if entry["code"].startswith("HIVE_") else [])
 
 
 @pytest.mark.parametrize("fault", RECIPE.faults, ids=lambda fault: fault.name)
@@ -34,9 +34,9 @@ def test_a_fault_is_found_and_named(fault: Fault, optional_lab: Lab, optional_bd
     assert fault.shows[0] not in codes(why())
     try:
         fault.inject(optional_lab, None)
-        found = why()
+        explanation = why()
     finally:
         fault.heal(optional_lab, None)
-    assert set(fault.shows) <= set(codes(found)), found
-    assert set(last_causes(found)) == {fault.shows[0]}, json.dumps(found)
-    assert "HOST_DISK_USE" not in codes(found), json.dumps(found)
+    assert set(fault.shows) <= set(codes(explanation)), explanation
+    assert set(last_causes(explanation)) == {fault.shows[0]}, json.dumps(explanation)
+    assert "HOST_DISK_USE" not in codes(explanation), json.dumps(explanation)

@@ -45,11 +45,11 @@ def far(optional_lab: Lab) -> Iterator[Far]:
     active = lab.host(faults.active_host(lab)).address
     hadoop(lab, "fs", "-Dfs.permissions.umask-mode=000", "-mkdir", "/far")
     with Server(instance(lab, SERVER, "node3"), timeout_s=300) as server:
-        one = Far(server, f"hdfs://{active}/far", f"webhdfs://{active}:9870/far")
-        where = "LOCATION" if lab.release("hive").name < "4" else f"LOCATION '{one.rpc}/e' MANAGEDLOCATION"
-        one.run(f"CREATE DATABASE far {where} '{one.rpc}/m'", "USE far")
-        yield one
-        one.run("USE default", "DROP DATABASE far CASCADE")
+        remote = Far(server, f"hdfs://{active}/far", f"webhdfs://{active}:9870/far")
+        where = "LOCATION" if lab.release("hive").name < "4" else f"LOCATION '{remote.rpc}/e' MANAGEDLOCATION"
+        remote.run(f"CREATE DATABASE far {where} '{remote.rpc}/m'", "USE far")
+        yield remote
+        remote.run("USE default", "DROP DATABASE far CASCADE")
     hadoop(lab, "fs", "-rm", "-r", "-skipTrash", "/far")
 
 
@@ -68,8 +68,8 @@ def two_deltas(far: Far) -> tuple[str, ...]:
 
 def test_a_healthy_table_has_no_note_and_is_compacted(optional_bdops: Bdops, far: Far) -> None:
     argv = two_deltas(far)
-    told = tables(optional_bdops)
-    assert (told.returncode, "note:" in told.stdout) == (0, False), told.stdout
+    listed = tables(optional_bdops)
+    assert (listed.returncode, "note:" in listed.stdout) == (0, False), listed.stdout
     assert optional_bdops(*argv, timeout_s=300).returncode == 0
     assert far.run("SELECT id FROM t") == [1, 1]
 
@@ -93,12 +93,12 @@ def test_a_standby_namenode_is_not_a_deleted_directory(optional_bdops: Bdops, op
     )
     with on_standby(optional_lab):
         fix = ("hive", "tables", "far", "--fix", "--files", "--yes", "-o", "json")
-        told, fixed, refused = tables(optional_bdops), optional_bdops(*fix), optional_bdops(*argv, "--dry-run")
-    assert (told.returncode, fixed.returncode, refused.returncode) == (3, 3, 5)
+        listed, fixed, refused = tables(optional_bdops), optional_bdops(*fix), optional_bdops(*argv, "--dry-run")
+    assert (listed.returncode, fixed.returncode, refused.returncode) == (3, 3, 5)
     assert all(
-        "on standby" in said and "is gone" not in said for said in (told.stdout, refused.stdout + refused.stderr)
+        "on standby" in text and "is gone" not in text for text in (listed.stdout, refused.stdout + refused.stderr)
     )
-    assert "drop the partition" not in told.stdout
+    assert "drop the partition" not in listed.stdout
     far.run(f"dfs -rm -r -skipTrash {far.rpc}/m/t/p=1")
     assert "far.t p=1 is gone" in tables(optional_bdops).stdout
 
@@ -121,6 +121,6 @@ def test_a_directory_that_hive_may_not_read_is_not_empty(optional_bdops: Bdops, 
     far.run(f"CREATE EXTERNAL TABLE t (id int) LOCATION '{far.rpc}/e/t'")
     assert "external_table_without_files" in tables(optional_bdops).stdout
     far.run("INSERT INTO t VALUES (1)", f"dfs -chmod 300 {far.rpc}/e/t")
-    said = tables(optional_bdops).stdout
+    output = tables(optional_bdops).stdout
     far.run(f"dfs -chmod 755 {far.rpc}/e/t")
-    assert ("cannot read it" in said, "external_table_without_files" in said) == (True, False)
+    assert ("cannot read it" in output, "external_table_without_files" in output) == (True, False)

@@ -25,8 +25,8 @@ PATIENT = ("--timeout", "30s")
 
 @pytest.fixture
 def server(optional_lab: Lab) -> Iterator[Server]:
-    with Server(hive.instance(optional_lab, SERVER, "node4"), timeout_s=180) as one:
-        yield one
+    with Server(hive.instance(optional_lab, SERVER, "node4"), timeout_s=180) as connection:
+        yield connection
 
 
 def test_a_query_is_listed_and_killed(server: Server, optional_bdops: Bdops, eventually) -> None:
@@ -89,9 +89,9 @@ def test_a_metastore_is_not_restarted_under_a_long_ddl(
             assert lab.pid(METASTORE, "node2") == before
         finally:
             hive.sql(lab, f"SELECT pg_terminate_backend(pid) {sleepers}")
-        said = restart.communicate(timeout=600)
+        output = restart.communicate(timeout=600)
         adding.result()
-    assert restart.returncode == 0, said
+    assert restart.returncode == 0, output
     assert lab.pid(METASTORE, "node2") != before
 
 
@@ -117,9 +117,9 @@ def test_no_statement_fails_in_a_rolling_restart(optional_lab: Lab, optional_bdo
     def client() -> None:
         while not over.is_set():
             try:
-                with found_in_zookeeper(optional_lab) as one:
+                with found_in_zookeeper(optional_lab) as connection:
                     for sql in ("SHOW DATABASES", "SHOW TABLES", query, "SHOW TABLES"):
-                        answered.append(one.execute(sql))
+                        answered.append(connection.execute(sql))
                         over.wait(1)
             except (BdopsError, ValueError) as e:
                 failed.append(str(e))

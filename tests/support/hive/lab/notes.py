@@ -19,6 +19,6 @@ def query_notes(hive: Hive, text: str) -> str:
 
 def noted(bdops: Bdops, pattern: str, unlisted: tuple[str, ...] = ()) -> str:
     done = bdops("hive", "tables", pattern, "--problems", "--files", "-o", "json")
-    told = json.loads(done.stdout)["data"]
-    assert tuple(told["not_listed"]) == unlisted
-    return " ".join(told["notes"])
+    data = json.loads(done.stdout)["data"]
+    assert tuple(data["not_listed"]) == unlisted
+    return " ".join(data["notes"])

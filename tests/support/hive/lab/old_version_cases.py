@@ -27,10 +27,10 @@ BY_HAND = "'transactional'='true', 'no_auto_compaction'='true'"
 
 def lab_of(version: str, home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
     if not (attach := os.environ.get("BDOPS_TEST_LAB")):
-        with own_lab(f"hive{version[0]}", [f"hive={version}"], ["hive"], home=home, state_dir=new_state_dir()) as one:
-            yield one
-    elif (one := Lab.open(attach)).release("hive").name == version:
-        yield one
+        with own_lab(f"hive{version[0]}", [f"hive={version}"], ["hive"], home=home, state_dir=new_state_dir()) as lab:
+            yield lab
+    elif (lab := Lab.open(attach)).release("hive").name == version:
+        yield lab
     else:
         pytest.skip("the attached lab runs another Hive")
 
@@ -71,8 +71,8 @@ def test_a_counter_that_is_behind_transactions_which_have_left_txns(owner: Owner
     next_id = int(servers.sql(lab, "SELECT ntxn_next FROM next_txn_id"))
     servers.sql(lab, "UPDATE next_txn_id SET ntxn_next = (SELECT max(ctc_txnid) FROM completed_txn_components)")
     try:
-        found = result(read_state(lab.deployment("hive"), timeout_s=60), "HIVE_DATABASE")
-        assert "COMPLETED_TXN_COMPONENTS already has" in found.summary
+        check_result = result(read_state(lab.deployment("hive"), timeout_s=60), "HIVE_DATABASE")
+        assert "COMPLETED_TXN_COMPONENTS already has" in check_result.summary
     finally:
         servers.sql(lab, f"UPDATE next_txn_id SET ntxn_next = {next_id}")
 

@@ -86,7 +86,16 @@ def with_stages(lab: Lab, wanted: dict[str, int]) -> HiveState | None:
     """The state, once so many statements are at these stages and none at another."""
     state = read_state(lab.deployment("hive"), timeout_s=60)
     (server,) = (server for server in state.servers or () if server.short == f"{HOST}/{SERVER}")
-    return state if {stage: len(its) for stage, its in stages.by_stage(server).items() if its} == wanted else None
+    return (
+        state
+        if {
+            stage: len(queries_in_stage)
+            for stage, queries_in_stage in stages.by_stage(server).items()
+            if queries_in_stage
+        }
+        == wanted
+        else None
+    )
 
 
 def later(state: HiveState, by_s: float) -> HiveState:
@@ -105,10 +114,12 @@ def test_one_statement_that_compiles_holds_up_all(optional_lab: Lab, optional_bd
         state = eventually(lambda: with_stages(optional_lab, {stages.COMPILING: 1, stages.TO_COMPILE: 2}), 60)
         rows = optional_bdops("hive", "queries", *PATIENT, "-o", "json").json["data"]["queries"]
     assert [row["stage"] for row in rows] == [stages.COMPILING, stages.TO_COMPILE, stages.TO_COMPILE]
-    found = result(later(state, 300), "HIVE_COMPILE_QUEUE")
-    assert found.severity is Severity.CRITICAL
-    assert ("2 statements waiting" in found.summary, "LOAD DATA" in found.summary) == (True, True), found.summary
-    assert "hive.compile.serial" in found.causes
+    check_result = result(later(state, 300), "HIVE_COMPILE_QUEUE")
+    assert check_result.severity is Severity.CRITICAL
+    assert ("2 statements waiting" in check_result.summary, "LOAD DATA" in check_result.summary) == (True, True), (
+        check_result.summary
+    )
+    assert "hive.compile.serial" in check_result.causes
     jammed, free = (servers.instance(optional_lab, SERVER, host).name for host in (HOST, "node3"))
     facts = gate_facts(later(state, 300))
     assert [reason.rule for reason in evaluate(facts, {free}).reasons] == ["HIVE_OTHERS_JAMMED"]
@@ -128,6 +139,6 @@ def test_statements_wait_for_a_thread(optional_lab: Lab, eventually, compiles_la
         eventually(lambda: with_stages(optional_lab, {stages.RUNNING: 1}), 90)
         run("SHOW TABLES")
         state = eventually(lambda: with_stages(optional_lab, {stages.RUNNING: 1, stages.FOR_A_THREAD: 1}), 50)
-    found = result(later(state, 600), "HIVE_QUERY_AGE")
-    assert (found.severity, found.cause) == (Severity.WARNING, "hive.query.waits_for_thread")
+    check_result = result(later(state, 600), "HIVE_QUERY_AGE")
+    assert (check_result.severity, check_result.cause) == (Severity.WARNING, "hive.query.waits_for_thread")
     assert result(later(state, 600), "HIVE_COMPILE_QUEUE").severity is Severity.OK

@@ -29,8 +29,8 @@ STATEMENT_S = 900
 
 @pytest.fixture(scope="module")
 def real(optional_lab: Lab) -> Iterator[Hive]:
-    with open_hive(optional_lab.deployment("hive"), timeout_s=120, deadline_s=STATEMENT_S) as one:
-        yield one
+    with open_hive(optional_lab.deployment("hive"), timeout_s=120, deadline_s=STATEMENT_S) as connection:
+        yield connection
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,10 +77,10 @@ def owner(optional_lab: Lab) -> Iterator[Owner]:
 
 
 def advised(hive: Hive, text: str, within_bytes: int | None = 1 << 30) -> Analysis:
-    found = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
-    assert found
-    assert not found.not_proved
-    return found
+    analysis = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
+    assert analysis
+    assert not analysis.not_proved
+    return analysis
 
 
 def problem_of(hive: Hive, rule: str, text: str) -> Problem:

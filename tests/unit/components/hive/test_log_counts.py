@@ -20,4 +20,4 @@ ERROR = [
 @pytest.mark.parametrize("times", [1, 3])
 @pytest.mark.parametrize("error", [ERROR, ERROR[1:], ERROR[3::2], ERROR[-1:]])
 def test_an_error_counts_once_though_its_causes_repeat_it(error: list[str], times: int) -> None:
-    assert [n for trouble, n, _ in explain(error * times, LOG_RULES) if "keytab" in trouble.meaning] == [times]
+    assert [n for rule, n, _ in explain(error * times, LOG_RULES) if "keytab" in rule.meaning] == [times]

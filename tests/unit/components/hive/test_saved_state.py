@@ -51,8 +51,8 @@ from tests.support.hive.states import (
     S4,
     changed,
     failing,
-    found,
     measured,
+    problem_severities,
     result,
 )
 
@@ -114,12 +114,14 @@ LOCKED = DatabaseState(where="db", rows={"TXNS": 1}, blockers=(Blocker(pid=7, wa
     ],
 )
 def test_what_the_checks_find(state: HiveState, expected: dict[str, str]) -> None:
-    assert found(state) == expected
+    assert problem_severities(state) == expected
 
 
 def test_a_silent_web_port_is_unknown_and_never_zero() -> None:
     blind = changed(HEALTHY, S4, conf={}, metrics=Metrics(), sessions=None, queries=None, history=None, web_error="no")
-    assert found(blind) == dict.fromkeys(("SESSIONS", "HEAP", "COMPILE_QUEUE", "QUERIES_FAILING"), "unknown")
+    assert problem_severities(blind) == dict.fromkeys(
+        ("SESSIONS", "HEAP", "COMPILE_QUEUE", "QUERIES_FAILING"), "unknown"
+    )
     with pytest.raises(StateUnknown):
         kill.kill_targets(blind, ["absent"])
     with pytest.raises(UsageError):
@@ -168,8 +170,10 @@ def test_what_may_go_down(state: HiveState, going: tuple[str, ...], rules: set[s
 )
 def test_a_metastore_waits_for_long_ddl(sql: str, state: str, elapsed_s: float, waits: bool) -> None:
     busy = changed(HEALTHY, S4, queries=(Query(id="q", state=state, sql=sql, elapsed_s=elapsed_s),))
-    told = {name: [(r.rule, r.verdict.value) for r in evaluate(gate_facts(busy), [name]).reasons] for name in (M1, S4)}
-    assert told == {M1: [("HIVE_DDL_RUNS", "wait")] * waits, S4: []}
+    verdicts = {
+        name: [(r.rule, r.verdict.value) for r in evaluate(gate_facts(busy), [name]).reasons] for name in (M1, S4)
+    }
+    assert verdicts == {M1: [("HIVE_DDL_RUNS", "wait")] * waits, S4: []}
 
 
 def test_a_server_is_drained_by_bdops_or_by_its_own_sigterm() -> None:
@@ -208,11 +212,11 @@ def test_a_dump_reports_its_rows_and_versions() -> None:
         b'COPY public."VERSION" ("VER_ID", "SCHEMA_VERSION") FROM stdin;\n1\t4.0.0\n\\.\n'
         b'COPY public."NOTIFICATION_SEQUENCE" ("NNI_ID", "NEXT_EVENT_ID") FROM stdin;\n1\t43\n\\.\n'
     ).split(b"\n")
-    told = contents(script)
-    assert told
-    assert (told.rows, told.schema_version, told.notification_id) == ({"DBS": 2}, "4.0.0", 42)
+    summary = contents(script)
+    assert summary
+    assert (summary.rows, summary.schema_version, summary.notification_id) == ({"DBS": 2}, "4.0.0", 42)
     assert contents(script[4:]) is None
-    assert (told.lacks[0], "a row in VERSION" in told.lacks) == ("the table TBLS", False)
+    assert (summary.lacks[0], "a row in VERSION" in summary.lacks) == ("the table TBLS", False)
 
 
 @pytest.mark.parametrize(("own", "taken", "rows"), [("public", "public", 1), ('"a.b"', '"a.b"', 2), ("z", '"a.b"', 2)])
@@ -221,9 +225,14 @@ def test_the_tables_of_other_schemas_are_not_counted(own: str, taken: str, rows:
         b'COPY "a.b"."DBS" ("gr\xf6\xdfe") FROM stdin;\n1\n2\n\\.\nCOPY public."DBS" (id) FROM stdin;\n1\n\\.\n'
         b'COPY z."VERSION" ("SCHEMA_VERSION") FROM stdin;\n9\n\\.\nCOPY z."TBLS" (id) FROM stdin;\n\\.\n'
     )
-    told = contents(script.split(b"\n"), own)
-    assert told
-    assert (told.schema, told.rows, told.schema_version, len(told.other_schemas)) == (taken, {"DBS": rows}, None, 1)
+    summary = contents(script.split(b"\n"), own)
+    assert summary
+    assert (summary.schema, summary.rows, summary.schema_version, len(summary.other_schemas)) == (
+        taken,
+        {"DBS": rows},
+        None,
+        1,
+    )
 
 
 ENTRIES = entries_in(
@@ -237,9 +246,9 @@ ENTRIES = entries_in(
 )
 
 
-@pytest.mark.parametrize(("told", "taken"), [("LATIN1", "LATIN1"), ("SJIS", "UTF8"), ("X'; SELECT '", "UTF8")])
-def test_a_restore_test_uses_only_a_valid_database_encoding(told: str, taken: str) -> None:
-    assert encoding_of(f"SET client_encoding = '{told}';\n") == taken
+@pytest.mark.parametrize(("text", "taken"), [("LATIN1", "LATIN1"), ("SJIS", "UTF8"), ("X'; SELECT '", "UTF8")])
+def test_a_restore_test_uses_only_a_valid_database_encoding(text: str, taken: str) -> None:
+    assert encoding_of(f"SET client_encoding = '{text}';\n") == taken
 
 
 def test_a_name_with_a_form_feed_passes_for_no_entry() -> None:
@@ -247,15 +256,15 @@ def test_a_name_with_a_form_feed_passes_for_no_entry() -> None:
 
 
 def test_a_restore_may_pass_over_all_but_the_tables_of_the_metastore() -> None:
-    said = "pg_restore: from TOC entry {}; 1 2\npg_restore: error: no such role\n{}".format
+    output = "pg_restore: from TOC entry {}; 1 2\npg_restore: error: no such role\n{}".format
     end = "pg_restore: warning: errors ignored on restore: 1"
-    assert failures(said(42, end), ENTRIES, "public") == ["POLICY public TBLS own hive"]
-    assert failures(said(41, end), ENTRIES, "other")
-    assert failures(said(44, end), ENTRIES, "public")
+    assert failures(output(42, end), ENTRIES, "public") == ["POLICY public TBLS own hive"]
+    assert failures(output(41, end), ENTRIES, "other")
+    assert failures(output(44, end), ENTRIES, "public")
     for text, schema in (
-        (said(41, end), "public"),
-        (said(41, end), '"public"'),
-        (said(42, ""), "public"),
+        (output(41, end), "public"),
+        (output(41, end), '"public"'),
+        (output(42, ""), "public"),
         ("", "public"),
     ):
         with pytest.raises(OperationFailed):
@@ -264,9 +273,9 @@ def test_a_restore_may_pass_over_all_but_the_tables_of_the_metastore() -> None:
 
 def test_a_name_in_a_dump_passes_for_no_command_and_no_option() -> None:
     assert contents([rb"COPY \! id #.DBS (a) FROM stdin;"]) is None
-    told = contents([b'COPY "a&socketFactory=b"."DBS" (a) FROM stdin;'])
-    assert told
-    assert "&" not in driver(Database(address="db"), told, ()).url
+    summary = contents([b'COPY "a&socketFactory=b"."DBS" (a) FROM stdin;'])
+    assert summary
+    assert "&" not in driver(Database(address="db"), summary, ()).url
 
 
 def test_a_late_kill_reports_how_the_query_ended() -> None:
@@ -306,7 +315,7 @@ def locked_in_zookeeper(minutes: float, **fields: Any) -> HiveState:
     ],
 )
 def test_a_lock_in_zookeeper_warns_once_it_is_forgotten(state: HiveState, warns: bool) -> None:
-    assert found(state) == ({"LOCKS": "warning"} if warns else {})
+    assert problem_severities(state) == ({"LOCKS": "warning"} if warns else {})
 
 
 @pytest.mark.parametrize(

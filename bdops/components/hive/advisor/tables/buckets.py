@@ -34,8 +34,8 @@ def can_hash(table: Table) -> bool:
 
 def _bucket_of(path: str) -> int | None:
     """Return the bucket number in a file name, or None if Hive did not name the file."""
-    found = _NUMBER.match(PurePosixPath(path).name)
-    return int(found[1] or found[2]) if found else None
+    match = _NUMBER.match(PurePosixPath(path).name)
+    return int(match[1] or match[2]) if match else None
 
 
 def surplus_files(table: Table, folder: Folder, below: Iterable[Entry]) -> Iterator[str]:

@@ -93,54 +93,56 @@ def locations(
 
     In other databases only the partitions of transactional tables are read, because all could be millions.
     """
-    found: dict[str, str] = {}
+    by_location: dict[str, str] = {}
     partitioned: list[Table] = []
     unread: dict[str, str] = {}
     too_many = f"bdops reads {at_most:,} tables at most"
     for database in sorted(metastore.call("get_all_databases"), key=lambda name: name != first):
-        if len(found) >= at_most and unread:
+        if len(by_location) >= at_most and unread:
             unread[database] = too_many
             continue
         try:
-            names, room = metastore.call("get_all_tables", database), at_most - len(found)
+            names, room = metastore.call("get_all_tables", database), at_most - len(by_location)
             if len(names) > room:
                 unread[database] = too_many
             for item in tables(metastore, database, names[:room]) if room else ():
-                found[item.full_name] = item.location
+                by_location[item.full_name] = item.location
                 partitioned += (
                     (item,) if item.keys and item.location and (item.transactional or database == first) else ()
                 )
         except CallFailed as e:
             unread[database] = e.message
     below = _partition_locations(metastore, partitioned, parts)
-    return Locations({name: at for name, at in {**found, **below.folders}.items() if at}, {**below.unread, **unread})
+    return Locations(
+        {name: at for name, at in {**by_location, **below.folders}.items() if at}, {**below.unread, **unread}
+    )
 
 
-def with_all_parts(metastore: Metastore, found: Locations, table: str) -> Locations:
+def with_all_parts(metastore: Metastore, known: Locations, table: str) -> Locations:
     """Add the location of every partition of this `db.table`, without a limit. Raises CallFailed and Unreachable."""
     database, _, name = table.partition(".")
-    folders = dict(found.folders)
+    folders = dict(known.folders)
     for item in (table for table in tables(metastore, database, [name]) if table.keys):
         names = metastore.call("get_partition_names", database, name, -1)
         missing = [part for part in names if f"{table}/{part}" not in folders]
         folders |= {f"{table}/{part.name}": at for part, at in _located_parts(metastore, item, missing) if at}
-    return replace(found, folders=folders)
+    return replace(known, folders=folders)
 
 
 def _partition_locations(metastore: Metastore, some: Iterable[Table], at_most: int) -> Locations:
-    found: dict[str, str] = {}
+    by_location: dict[str, str] = {}
     unread: dict[str, str] = {}
     for table in some:
-        room = at_most - len(found)
+        room = at_most - len(by_location)
         try:
             names = metastore.call("get_partition_names", table.database, table.name, -1 if room else 1)
             if len(names) > room:
                 unread[table.database] = f"bdops reads {at_most:,} partitions at most"
             for part, location in _located_parts(metastore, table, names[:room]):
-                found[f"{table.full_name}/{part.name}"] = location
+                by_location[f"{table.full_name}/{part.name}"] = location
         except CallFailed as e:
             unread[table.database] = e.message
-    return Locations(found, unread)
+    return Locations(by_location, unread)
 
 
 def with_parts(metastore: Metastore, table: Table, wanted: Sequence[str] | None = None, compared: int = 2) -> Table:

@@ -219,7 +219,7 @@ def _levels(server: Server, table: Table, top: Folder) -> tuple[Entry, ...] | No
     counted = _count_below(server, top.location, hidden_too=True)
     if not counted or counted[0] > MOST_LISTED:
         return None
-    found: tuple[Entry, ...] = ()
+    entries: tuple[Entry, ...] = ()
     level = top.entries
     for depth in range(1, len(keys)):
         statement = statements.list_leaves(start, keys[:depth], within="*")
@@ -227,8 +227,8 @@ def _levels(server: Server, table: Table, top: Folder) -> tuple[Entry, ...] | No
             return None
         if not (rows := _rows(server, statement)):  # It also fails if nothing matches.
             return None
-        found += (level := listing.entries_in(rows, top.location, recursive=True))
-    return found
+        entries += (level := listing.entries_in(rows, top.location, recursive=True))
+    return entries
 
 
 def _with_absent(server: Server, table: Table, top: Folder, paths: Mapping[str, str]) -> Table:

@@ -144,13 +144,13 @@ def sharers(table: Table, part: Part, locations: Mapping[str, str]) -> list[str]
     location = table.folder_of(part.name)
     folder, home = on_any_hdfs(location), on_any_hdfs(table.location)
     own = (table.full_name, f"{table.full_name}/{part.name}")
-    found = {}
+    sharing = {}
     for name, at in locations.items():
         other = on_any_hdfs(at)
         counts_above = other.startswith(home) or not folder.startswith(home) or name.startswith(f"{table.full_name}/")
         if name not in own and (other.startswith(folder) or (folder.startswith(other) and counts_above)):
-            found[name] = if_one_hdfs(location, at)
-    return [name + found[name] for name in sorted(found, key=found.__getitem__)]
+            sharing[name] = if_one_hdfs(location, at)
+    return [name + sharing[name] for name in sorted(sharing, key=sharing.__getitem__)]
 
 
 def without_markers(table: Table, part: Part) -> Part:

@@ -191,9 +191,9 @@ def strays_inside(below: Iterable[Entry]) -> list[str]:
     for path in (PurePosixPath(entry.name) for entry in below if not entry.is_folder and entry.size_bytes):
         if _OF_A_WRITE.match(path.parts[0]) and not any(part.startswith((".", "_")) for part in path.parts):
             writes.setdefault(path.parts[0], []).append(path)
-    found: list[str] = []
+    strays_inside_deltas: list[str] = []
     for paths in writes.values():
         # LOAD DATA creates a delta of plain files.
         own = _ACID_FILE if any(_ACID_FILE.fullmatch(path.name) for path in paths) else _ORIGINAL
-        found += (str(path) for path in paths if not own.fullmatch(path.name))
-    return found
+        strays_inside_deltas += (str(path) for path in paths if not own.fullmatch(path.name))
+    return strays_inside_deltas

@@ -115,7 +115,7 @@ def _text_files(table: Table, files: list[Entry]) -> Iterator[str]:
         yield Note("header_skipped_in_hive_files", table=table.full_name, file=inserted[0]).followed_by(NO_HEADER)
     packed = [file for file in files if file.ending in _UNSPLIT and file.size_bytes >= problems.GOOD_FILE_BYTES]
     if packed:
-        largest = max(packed, key=lambda one: one.size_bytes)
+        largest = max(packed, key=lambda entry: entry.size_bytes)
         yield Note(
             "unsplittable_file",
             table=table.full_name,

@@ -108,10 +108,13 @@ def _miscounted(deployment: Deployment, table: str, partitions: Sequence[str]) -
         return []
     database, _, name = table.partition(".")
     with any_metastore(with_role(deployment, METASTORE), timeout_s=request_timeout(ANSWER_S)) as metastore:
-        if not (found := next(catalog.tables(metastore, database, [name]), None)) or found.format not in COMPRESSION:
+        if (
+            not (current := next(catalog.tables(metastore, database, [name]), None))
+            or current.format not in COMPRESSION
+        ):
             return []
-        found = catalog.with_parts(metastore, found, partitions, compared=len(partitions) + 1)
-    return sorted(partitions if found.partly_compared and found.insert_only else found.miscounted)
+        current = catalog.with_parts(metastore, current, partitions, compared=len(partitions) + 1)
+    return sorted(partitions if current.partly_compared and current.insert_only else current.miscounted)
 
 
 def _without_work(deployment: Deployment, problem: Problem, until: float) -> dict[str, str | None]:
@@ -120,9 +123,9 @@ def _without_work(deployment: Deployment, problem: Problem, until: float) -> dic
     Each maps to an ANALYZE if the files are merged and only the metastore's count is stale. Hive 4.0.1 leaves that
     after compacting an insert-only table, or a partition whose name needs quotes.
     """
-    found: dict[str, str | None] = {}
+    reasons: dict[str, str | None] = {}
     if time.monotonic() > until:
-        return found
+        return reasons
     metastores = with_role(deployment, METASTORE)
     with suppress(BdopsError), any_server(with_role(deployment, SERVER), timeout_s=request_timeout(ANSWER_S)) as server:
         for part in problem.parts:
@@ -131,8 +134,8 @@ def _without_work(deployment: Deployment, problem: Problem, until: float) -> dic
             if not folder or not folder.is_one_write or time.monotonic() > until:
                 break
             merged = [candidate for candidate in analyzable(table) if not has_many_files(table, candidate)]
-            found[part] = analyze_statement(table, merged[0]) if merged else None
-    return found
+            reasons[part] = analyze_statement(table, merged[0]) if merged else None
+    return reasons
 
 
 def _refused(deployment: Deployment, problem: Problem, idle: Container[str], until: float) -> Iterator[str]:
@@ -172,14 +175,14 @@ def left_alone(problems: Sequence[Problem], top: int) -> list[str]:
 
 def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
     """Return one target per table or partition of these FIXABLE problems. Raises what `compact_targets` raises."""
-    found: list[Target] = []
+    planned: list[Target] = []
     for problem in problems:
         if problem.rule == "NOT_COMPACTED":
             partitions = [part for part in problem.parts if part]
-            found += maintenance.compact_targets(metastore, problem.table, partitions, minor=problem.is_minor)
+            planned += maintenance.compact_targets(metastore, problem.table, partitions, minor=problem.is_minor)
             continue
         fingerprint = identity.fingerprint(catalog.fetch_table(metastore, problem.table))
-        found += (
+        planned += (
             Target(
                 name=f"statistics of {problem.table}/{part}".removesuffix("/"),
                 acts=(ANALYZE,),
@@ -192,19 +195,19 @@ def targets(metastore: Metastore, problems: Iterable[Problem]) -> list[Target]:
             )
             for part, statement in zip(problem.parts, problem.statements, strict=True)
         )
-    return [replace(target, rank=rank) for rank, target in enumerate(found)]
+    return [replace(target, rank=rank) for rank, target in enumerate(planned)]
 
 
 def outdated(deployment: Deployment, steps: Sequence[Step]) -> dict[str, list[str]]:
     """Implement `Driver.outdated`. One step per table reports its change. An ANALYZE step checks when it runs."""
-    found: dict[str, list[str]] = {
+    changes: dict[str, list[str]] = {
         s.id: [] for s in steps if ANALYZE in s.acts and step_arguments(s, AnalyzeArgs).fingerprint
     }
     compactions = ((s.id, step_arguments(s, maintenance.Compact)) for s in steps if maintenance.COMPACT in s.acts)
     for (table, planned), id in {(args.table, args.fingerprint): id for id, args in compactions}.items():
         if changed := identity.change(deployment, table, planned):
-            found[id] = [changed]
-    return found
+            changes[id] = [changed]
+    return changes
 
 
 def analyze(deployment: Deployment, step: Step, context: ActionContext) -> None:

@@ -45,7 +45,7 @@ def _unfinished(table: Table, folder: Folder) -> Iterator[str]:
                 location=table.moved[inside[0]],
             )
             return
-        oldest = min(left, key=lambda one: one.changed)
+        oldest = min(left, key=lambda item: item.changed)
         size = "" if folder.unfinished_bytes is None else f" with {format_size(folder.unfinished_bytes)}"
         yield Note(
             "unfinished_writes",
@@ -185,8 +185,8 @@ def nested(table: Table, top: Folder, leaves: Iterable[Entry], above: str = "") 
 
 def _expected(table: Table) -> list[str]:
     """Return the partitions that should have a directory in the table's, unlike those found elsewhere or cut off."""
-    found = (part for part in table.parts if part.name in table.moved and part.on_disk and not part.unreadable)
-    elsewhere = {part.name for part in (*found, *table.cut_off)}
+    candidates = (part for part in table.parts if part.name in table.moved and part.on_disk and not part.unreadable)
+    elsewhere = {part.name for part in (*candidates, *table.cut_off)}
     return [name for name in _known(table) if name not in elsewhere]
 
 
@@ -225,17 +225,17 @@ def strays(table: Table, top: Folder, below: Sequence[Entry] | None, absent: Ite
     seen = [entry for entry in below or () if "/." not in entry.name and "/_" not in entry.name]
     parents = {entry.name.rpartition("/")[0] for entry in seen}
 
-    def is_stray(one: Entry) -> bool:
-        depth = one.name.count("/")
-        if not _has_its_key(table, one):
+    def is_stray(item: Entry) -> bool:
+        depth = item.name.count("/")
+        if not _has_its_key(table, item):
             return depth > 0
-        return depth < len(table.keys) - 1 and one.name not in parents
+        return depth < len(table.keys) - 1 and item.name not in parents
 
     start = on_any_hdfs(top.location).rstrip("/")
-    found = filter(is_stray, (*top.entries, *seen) if below else ())
+    entries = filter(is_stray, (*top.entries, *seen) if below else ())
     return tuple(
         candidate
-        for candidate in found
+        for candidate in entries
         if candidate.name.partition("/")[0] not in near and not f"{start}/{candidate.name}/".startswith(read)
     )
 

@@ -38,14 +38,14 @@ class Entry:
     @property
     def span(self) -> tuple[int, int] | None:
         """The first and last write ID of a delta. A base starts at 0, and a base of converted files ends below 0."""
-        found = _WRITES.match(self.name)
-        return (int(found[1] or 0), int(found[2])) if found else None
+        match = _WRITES.match(self.name)
+        return (int(match[1] or 0), int(match[2])) if match else None
 
     @property
     def is_of_a_statement(self) -> bool:
         """Whether this delta has a statement ID. One MERGE or UNION ALL writes several, and a compaction none."""
-        found = _WRITES.match(self.name)
-        return bool(found and found[3])
+        match = _WRITES.match(self.name)
+        return bool(match and match[3])
 
     @property
     def is_unfinished(self) -> bool:
@@ -83,8 +83,8 @@ class Folder:
     @property
     def writes(self) -> dict[str, int]:
         """The last write ID of each base and delta, by name."""
-        found = {entry.name: _WRITES.match(entry.name.rpartition("/")[2]) for entry in self.entries}
-        return {name: int(write[2]) for name, write in found.items() if write and write[2].isdecimal()}
+        matches = {entry.name: _WRITES.match(entry.name.rpartition("/")[2]) for entry in self.entries}
+        return {name: int(write[2]) for name, write in matches.items() if write and write[2].isdecimal()}
 
     @property
     def last_compacted(self) -> tuple[int, str] | None:
@@ -98,14 +98,14 @@ class Folder:
     @property
     def unmerged(self) -> list[Entry]:
         """The deltas that Hive reads, because no base or merged delta covers their writes (AcidUtils.getAcidState)."""
-        found, reached = set(), 0
+        kept_entries, reached = set(), 0
         for first, last in sorted(
-            {entry.span for entry in self.entries if entry.span}, key=lambda one: (one[0], -one[1])
+            {entry.span for entry in self.entries if entry.span}, key=lambda span: (span[0], -span[1])
         ):
             if first and last > reached:
-                found.add((first, last))
+                kept_entries.add((first, last))
             reached = max(reached, last)
-        deltas = [entry for entry in self.entries if entry.span in found]
+        deltas = [entry for entry in self.entries if entry.span in kept_entries]
         merged = {delta.span for delta in deltas if not delta.is_of_a_statement}
         return [delta for delta in deltas if not (delta.is_of_a_statement and delta.span in merged)]
 
@@ -143,14 +143,14 @@ def entries_in(rows: Iterable[Sequence[str | None]], location: str, *, recursive
 
     In a `recursive` listing, a name is the path below `location`.
     """
-    found, start = [], f"{path_of(location)}/"
+    entries, start = [], f"{path_of(location)}/"
     for line in filter(None, (_LINE.fullmatch(row[0] or "") for row in rows)):
         before, _, name = path_of(line[5]).partition(start)
         if not before and (recursive or "/" not in name):
-            found.append(
+            entries.append(
                 Entry(name=name, is_folder=line[1] == "d", size_bytes=int(line[2]), changed=line[4], changed_at=line[3])
             )
-    return tuple(found)
+    return tuple(entries)
 
 
 def is_lost(listing: Folder, part: Part) -> bool:

@@ -82,13 +82,13 @@ def _partition_sizes(table: Table) -> Iterator[str]:
         yield Note("many_empty_partitions", count=len(empty), table=table.full_name)
 
 
-def missing_column_statistics(found: Sequence[problems.Problem]) -> Iterator[str]:
+def missing_column_statistics(missing: Sequence[problems.Problem]) -> Iterator[str]:
     """Yield one note for all `no_column_statistics` problems, because a warehouse may have hundreds."""
-    if found:
+    if missing:
         yield Note(
             "no_column_statistics",
-            tables=format_list((problem.table for problem in found), 3),
-            command=command("bdops hive tables", found[0].table, "--problems", "--column-statistics", "--fix"),
+            tables=format_list((problem.table for problem in missing), 3),
+            command=command("bdops hive tables", missing[0].table, "--problems", "--column-statistics", "--fix"),
         )
 
 

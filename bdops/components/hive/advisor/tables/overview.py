@@ -120,7 +120,7 @@ def _overview(
     *,
     columns: bool = False,
 ) -> Overview:
-    found = Overview(with_files=bool(with_folders), with_sample=bool(sampler))
+    summary = Overview(with_files=bool(with_folders), with_sample=bool(sampler))
     homes: list[Home] = []
     garbled: list[str] = []
     uncounted: list[Problem] = []
@@ -129,64 +129,64 @@ def _overview(
         try:
             table = answer.result()
         except CallFailed as e:
-            found.unread[table.full_name] = e.message
+            summary.unread[table.full_name] = e.message
             continue
-        table, is_unreachable = _without_unreachable(found, table, is_cut_off)
-        table = _check_files(found, table, None if is_unreachable else with_folders)
+        table, is_unreachable = _without_unreachable(summary, table, is_cut_off)
+        table = _check_files(summary, table, None if is_unreachable else with_folders)
         sampled = collect.sampled(sampler, table) if sampler and not is_unreachable else Sampled()
-        found.notes += sampled.notes
+        summary.notes += sampled.notes
         if sampled.not_read:
-            found.not_sampled[table.full_name] = sampled.not_read
+            summary.not_sampled[table.full_name] = sampled.not_read
         # A statement that reads the rows would fail in the same way as the sample.
-        found.problems += (problem for problem in problems(table) if not (sampled.failed and problem.statements))
+        summary.problems += (problem for problem in problems(table) if not (sampled.failed and problem.statements))
         uncounted += () if sampled.failed else no_column_statistics(table)
-        _add_table(found, table.whole)
+        _add_table(summary, table.whole)
         homes.extend(homes_of(table))
         garbled += [table.full_name] * table.lost_comments
-    found.notes[:0] = shared_folders(homes)
-    found.notes += lost_comment_notes(garbled)
+    summary.notes[:0] = shared_folders(homes)
+    summary.notes += lost_comment_notes(garbled)
     if columns:
-        found.problems += uncounted
+        summary.problems += uncounted
     else:
-        found.notes += missing_column_statistics(ranked(uncounted))
-    found.notes += list(copy_notes(found.problems, found.notes))
-    found.problems = ranked(found.problems)
-    return found
+        summary.notes += missing_column_statistics(ranked(uncounted))
+    summary.notes += list(copy_notes(summary.problems, summary.notes))
+    summary.problems = ranked(summary.problems)
+    return summary
 
 
-def _without_unreachable(found: Overview, table: Table, is_cut_off: Callable[[str], bool]) -> tuple[Table, bool]:
+def _without_unreachable(summary: Overview, table: Table, is_cut_off: Callable[[str], bool]) -> tuple[Table, bool]:
     """Drop the partitions on an unreachable HDFS, and return whether that leaves nothing to check."""
     addresses = map(address_of, (table.location, *table.moved.values()) if table.is_countable else ())
     unreachable = list(filter(is_cut_off, dict.fromkeys(addresses)))
     for address in unreachable:
-        found.cut_off.setdefault(address, []).append(table.full_name)
+        summary.cut_off.setdefault(address, []).append(table.full_name)
     table = table.without(unreachable) if unreachable else table
     return table, bool(unreachable) and not table.parts
 
 
-def _check_files(found: Overview, table: Table, with_folders: Callable[[Table], collect.Listed] | None) -> Table:
+def _check_files(summary: Overview, table: Table, with_folders: Callable[[Table], collect.Listed] | None) -> Table:
     if not with_folders:
-        found.notes += called_empty(table)
+        summary.notes += called_empty(table)
         return table
     listed = with_folders(table)
-    found.notes += listed.notes
-    found.unlisted += () if listed.is_whole else (table.full_name,)
-    found.partly_searched += () if listed.has_all_writes else (table.full_name,)
+    summary.notes += listed.notes
+    summary.unlisted += () if listed.is_whole else (table.full_name,)
+    summary.partly_searched += () if listed.has_all_writes else (table.full_name,)
     return listed.table
 
 
-def _add_table(found: Overview, table: Table) -> None:
-    found.rows.append(row := _row(table))
-    found.notes += (*rows_lost_in_blocks(table), *notes(table))
+def _add_table(summary: Overview, table: Table) -> None:
+    summary.rows.append(row := _row(table))
+    summary.notes += (*rows_lost_in_blocks(table), *notes(table))
     if table.partly_compared:
-        found.partly_compared.append(table.full_name)
+        summary.partly_compared.append(table.full_name)
     by_spark = bool(table.spark_format) and table.is_countable
     if table.doubted or (by_spark and row["bytes"] is None):
-        found.doubted.append(table.full_name)
+        summary.doubted.append(table.full_name)
     if by_spark or table.iceberg:
-        found.only_counted.append(table.full_name)
+        summary.only_counted.append(table.full_name)
     elif table.format == "other":
-        found.foreign.append(table.full_name)
+        summary.foreign.append(table.full_name)
 
 
 def _has_row_count(table: Table) -> bool:
@@ -214,67 +214,67 @@ def _row(table: Table) -> dict[str, Any]:
     return row
 
 
-def _metadata_gaps(found: Overview) -> Iterator[str]:
-    for address, tables in found.cut_off.items():
+def _metadata_gaps(summary: Overview) -> Iterator[str]:
+    for address, tables in summary.cut_off.items():
         yield f"files of {format_list(tables)} were not checked: {collect.cut_off(address)}"
-    if found.foreign:
-        yield f"not checked, as bdops does not know their format or storage handler: {format_list(found.foreign)}"
-    if found.only_counted:
-        tables = format_list(found.only_counted)
+    if summary.foreign:
+        yield f"not checked, as bdops does not know their format or storage handler: {format_list(summary.foreign)}"
+    if summary.only_counted:
+        tables = format_list(summary.only_counted)
         yield f"statistics and directories were not checked, as Spark or Iceberg keeps them: {tables}"
-    if found.doubted:
-        yield f"size not known: {format_list(found.doubted)}"
-    if found.partly_compared:
+    if summary.doubted:
+        yield f"size not known: {format_list(summary.doubted)}"
+    if summary.partly_compared:
         yield (
-            f"in {plural(len(found.partly_compared), 'table')} not all partitions were compared with the "
+            f"in {plural(len(summary.partly_compared), 'table')} not all partitions were compared with the "
             f"table's columns and format (up to {catalog.MOST_COMPARED:,} if you name one table)"
         )
 
 
-def _file_gaps(found: Overview) -> Iterator[str]:
-    if found.partly_searched:
+def _file_gaps(summary: Overview) -> Iterator[str]:
+    if summary.partly_searched:
         yield (
-            f"not all partitions of {format_list(found.partly_searched)} were searched for copied deltas (the limits "
+            f"not all partitions of {format_list(summary.partly_searched)} were searched for copied deltas (the limits "
             f"are {collect.MOST_MEASURED:,} partitions, {collect.MOST_LISTED:,} files, {collect.MOST_ABSENT} "
             "LOCATIONs of their own)"
         )
-    if found.unlisted:
+    if summary.unlisted:
         yield (
-            f"a directory of {format_list(found.unlisted)} was not listed: it is missing, huge or oddly named, or Hive "
+            f"a directory of {format_list(summary.unlisted)} was not listed: it is missing, huge or misnamed, or Hive "
             "may not read it, or refuses `dfs`. `hdfs dfs -du -h` shows its contents, such as an old .hive-staging. "
             "DESCRIBE FORMATTED shows whether its location names an old NameNode"
         )
-    if found.with_files and any((row["partitions"] or 0) > 1 for row in found.rows):
+    if summary.with_files and any((row["partitions"] or 0) > 1 for row in summary.rows):
         yield "files were listed in the last partition of each table"
-    if found.with_sample:
+    if summary.with_sample:
         yield "a sample has only the first rows: if a query fails, give its error to `bdops hive log`"
-    if found.not_sampled:
-        name, reason = next(iter(found.not_sampled.items()))
-        yield f"rows of {format_list(found.not_sampled)} were not read ({name}: {reason})"
-    if found.unread:
-        yield f"could not read {format_list(found.unread)}: {next(iter(found.unread.values()))}"
+    if summary.not_sampled:
+        name, reason = next(iter(summary.not_sampled.items()))
+        yield f"rows of {format_list(summary.not_sampled)} were not read ({name}: {reason})"
+    if summary.unread:
+        yield f"could not read {format_list(summary.unread)}: {next(iter(summary.unread.values()))}"
 
 
-def _report(found: Overview, table: result.Table, first: str = "") -> Report:
-    partitions = sum(row["partitions"] or 0 for row in found.rows)
-    total = f"{first}{plural(len(found.rows), 'table')} with {plural(partitions, 'partition')}"
+def _report(summary: Overview, table: result.Table, first: str = "") -> Report:
+    partitions = sum(row["partitions"] or 0 for row in summary.rows)
+    total = f"{first}{plural(len(summary.rows), 'table')} with {plural(partitions, 'partition')}"
     return Report(
-        status="unknown" if found.unread or found.cut_off else "ok",
-        summary="; ".join((total, *_metadata_gaps(found), *_file_gaps(found))),
+        status="unknown" if summary.unread or summary.cut_off else "ok",
+        summary="; ".join((total, *_metadata_gaps(summary), *_file_gaps(summary))),
         facts={
-            "_unread": found.unread,
-            "_not_looked_at": found.foreign,
-            "_only_counted": found.only_counted,
-            "_not_listed": [*found.unlisted, *(name for some in found.cut_off.values() for name in some)],
-            "_partly_searched": found.partly_searched,
-            "_not_sampled": found.not_sampled,
-            "_notes": found.notes,
+            "_unread": summary.unread,
+            "_not_looked_at": summary.foreign,
+            "_only_counted": summary.only_counted,
+            "_not_listed": [*summary.unlisted, *(name for some in summary.cut_off.values() for name in some)],
+            "_partly_searched": summary.partly_searched,
+            "_not_sampled": summary.not_sampled,
+            "_notes": summary.notes,
         },
         tables=(table,),
     )
 
 
-def tables_report(found: Overview) -> Report:
+def tables_report(summary: Overview) -> Report:
     """List the tables, largest first."""
     columns = (
         Column("table"),
@@ -284,11 +284,11 @@ def tables_report(found: Overview) -> Report:
         Column("bytes", "size", unit="bytes"),
         Column("rows"),
     )
-    rows = sorted(found.rows, key=lambda row: -(row["bytes"] or 0))
-    return _report(found, result.Table(name="tables", columns=columns, rows=rows, empty="no tables"))
+    rows = sorted(summary.rows, key=lambda row: -(row["bytes"] or 0))
+    return _report(summary, result.Table(name="tables", columns=columns, rows=rows, empty="no tables"))
 
 
-def problems_report(found: Overview, top: int) -> Report:
+def problems_report(summary: Overview, top: int) -> Report:
     """List the `top` most costly problems."""
     columns = (
         Column("table"),
@@ -308,27 +308,29 @@ def problems_report(found: Overview, top: int) -> Report:
             "statements": list(problem.statements),
             "commands": list(problem.commands),
         }
-        for problem in found.problems[:top]
+        for problem in summary.problems[:top]
     ]
-    shown = f" (the first {top} are shown; --top)" if len(found.problems) > top else ""
-    notes = f" and {plural(len(found.notes), 'note')}" if found.notes else ""
+    shown = f" (the first {top} are shown; --top)" if len(summary.problems) > top else ""
+    notes = f" and {plural(len(summary.notes), 'note')}" if summary.notes else ""
     empty = "no rule finds wasted work, but read the notes" if notes else "no problems"
-    empty += " in the tables that were checked" if (found.foreign or found.cut_off) and not notes else ""
-    empty += "" if found.with_files else ". Only the metastore was queried. Add `--files` to check the directories too"
-    empty += "" if found.with_sample else ". If values are wrong or reads fail, add `--sample` to read the first rows"
+    empty += " in the tables that were checked" if (summary.foreign or summary.cut_off) and not notes else ""
+    empty += (
+        "" if summary.with_files else ". Only the metastore was queried. Add `--files` to check the directories too"
+    )
+    empty += "" if summary.with_sample else ". If values are wrong or reads fail, add `--sample` to read the first rows"
     table = result.Table(name="problems", columns=columns, rows=rows, empty=empty)
     if notes and not rows:  # "0 problems" would reassure, although a note may report invisible rows.
-        return _report(found, table, f"{plural(len(found.notes), 'note')} to read, on ")
-    report = _report(found, table, f"{plural(len(found.problems), 'problem')}{shown}{notes} in ")
+        return _report(summary, table, f"{plural(len(summary.notes), 'note')} to read, on ")
+    report = _report(summary, table, f"{plural(len(summary.problems), 'problem')}{shown}{notes} in ")
     by_files = any(row["rule"] in ("SMALL_FILES", "NOT_COMPACTED") for row in rows)
     scale = f". In the cost, a needless file counts as {format_size(FILE_COST_BYTES)} to read"
     return replace(report, summary=report.summary + scale * by_files)
 
 
-def note_lines(found: Overview, top: int) -> list[str]:
+def note_lines(summary: Overview, top: int) -> list[str]:
     """Return the first `top` notes, and always the one on copies, which makes their advice safe."""
-    shown = [f"note: {note}" for n, note in enumerate(found.notes) if n < top or note == Note("manual_copy")]
-    left = len(found.notes) - len(shown)
+    shown = [f"note: {note}" for n, note in enumerate(summary.notes) if n < top or note == Note("manual_copy")]
+    left = len(summary.notes) - len(shown)
     return [*shown, f"and {left} more notes (--top)"] if left else shown
 
 

@@ -11,7 +11,7 @@ _HDFS = ("hdfs:", "webhdfs:", "swebhdfs:", "viewfs:")
 
 def address_of(location: str) -> str:
     """Return a URI's scheme and authority, such as `hdfs://nn:8020`, or "" for a bare path."""
-    return found[0] if (found := _ADDRESS.match(location)) else ""
+    return match[0] if (match := _ADDRESS.match(location)) else ""
 
 
 def path_of(location: str) -> str:
@@ -27,8 +27,8 @@ def is_snapshot(location: str) -> bool:
     return "/.snapshot/" in location
 
 
-def is_same(one: str, other: str) -> bool:
-    return one == other or _spelled_alike(one) == _spelled_alike(other)
+def is_same(first: str, other: str) -> bool:
+    return first == other or _spelled_alike(first) == _spelled_alike(other)
 
 
 def is_within(location: str, home: str) -> bool:
@@ -44,9 +44,9 @@ def on_any_hdfs(location: str) -> str:
     return _spelled_alike(f"hdfs:{path_of(location)}" if is_hdfs(location) else location)
 
 
-def if_one_hdfs(one: str, other: str) -> str:
+def if_one_hdfs(item: str, other: str) -> str:
     """Return the caveat for a sentence that treats two URIs as one file system, or "" if that is certain."""
-    first, second = address_of(one), address_of(other)
+    first, second = address_of(item), address_of(other)
     return "" if is_same(first, second) else f", if {first} and {second} are one HDFS"
 
 
@@ -58,12 +58,12 @@ def _spelled_alike(location: str) -> str:
 
 def sharing(locations: Mapping[str, str]) -> tuple[str, ...]:
     """Return the names whose directory equals, contains or lies inside that of another."""
-    found: set[str] = set()
+    sharing: set[str] = set()
     outer = None
     # In this order, a directory's contents come directly after it.
     for name in sorted(locations, key=lambda name: _spelled_alike(locations[name])):
         if outer is not None and is_within(locations[name], locations[outer]):
-            found |= {outer, name}
+            sharing |= {outer, name}
         else:
             outer = name
-    return tuple(name for name in locations if name in found)
+    return tuple(name for name in locations if name in sharing)

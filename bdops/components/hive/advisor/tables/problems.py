@@ -107,17 +107,19 @@ class Problem:
 
 def problems(table: Table) -> list[Problem]:
     """Return all problems of the table's `parts` except `no_column_statistics`, most costly first."""
-    of_all = (found for rule in (small_files, text_format, many_partitions, skew) for found in rule(table.whole))
-    of_each = (found for rule in (not_compacted, no_statistics, stale_statistics) for found in rule(table))
+    of_all = (problem for rule in (small_files, text_format, many_partitions, skew) for problem in rule(table.whole))
+    of_each = (problem for rule in (not_compacted, no_statistics, stale_statistics) for problem in rule(table))
     return ranked((*of_all, *of_each)) if table.is_countable else []
 
 
-def copy_notes(found: Sequence[Problem], notes: Iterable[str] = ()) -> Iterator[str]:
+def copy_notes(problems: Sequence[Problem], notes: Iterable[str] = ()) -> Iterator[str]:
     """Warn of the risks of the copies that these problems and notes suggest. Copies of one table share a name."""
-    by_hand = any(MANUAL_COPY in problem.suggests for problem in found if not (problem.statements or problem.commands))
+    by_hand = any(
+        MANUAL_COPY in problem.suggests for problem in problems if not (problem.statements or problem.commands)
+    )
     if by_hand or MANUAL_COPY in suggested_changes(notes):
         yield Note("manual_copy")
-    texts = {(candidate.table, text) for candidate in found for text in candidate.statements}
+    texts = {(candidate.table, text) for candidate in problems for text in candidate.statements}
     copies = [name + made[1] for name, text in texts if (made := _MAKES_A_COPY.match(text))]
     if copies:
         yield Note("copy_lacks_metadata")
@@ -145,8 +147,8 @@ def with_reason(remedy: str, table: Table, keys: Sequence[str] | None = None) ->
     return remedy
 
 
-def ranked(found: Iterable[Problem]) -> list[Problem]:
-    return sorted(found, key=lambda one: (-one.cost_bytes, one.table, one.rule))
+def ranked(problems: Iterable[Problem]) -> list[Problem]:
+    return sorted(problems, key=lambda problem: (-problem.cost_bytes, problem.table, problem.rule))
 
 
 def _spare_files(table: Table, part: Part) -> int:
@@ -217,7 +219,7 @@ def not_compacted(table: Table) -> Iterator[Problem]:
             "Compact it with `bdops hive compact`, which refuses if it sees that data would be lost. `bdops "
             "hive check` shows whether Hive's own compactor is working."
         )
-        found = for_each_part(
+        problem = for_each_part(
             table,
             sorted(behind, key=lambda part: -part.known_files),
             None,
@@ -227,18 +229,18 @@ def not_compacted(table: Table) -> Iterator[Problem]:
             cost_bytes=sum(_spare_files(table, part) for part in behind) * FILE_COST_BYTES,
         )
         if not all(part.on_disk for part in behind):
-            found = replace(found, remedy=f"{found.remedy} {OLD_FILE_COUNT}")
-        yield _without_major(table, found, why) if (why := compaction.why_it_fails(table)) else found
+            problem = replace(problem, remedy=f"{problem.remedy} {OLD_FILE_COUNT}")
+        yield _without_major(table, problem, why) if (why := compaction.why_it_fails(table)) else problem
 
 
-def _without_major(table: Table, found: Problem, why: str) -> Problem:
+def _without_major(table: Table, problem: Problem, why: str) -> Problem:
     if not compaction.why_it_fails(table, minor=True):
         minor = "A minor one merges its deltas" + ", but not those of LOAD DATA: then write a copy" * table.is_full_acid
         remedy = f"Hive 4.0.1 fails its major compaction, as {why}. {minor}. {OLD_FILE_COUNT}"
-        return replace(found, remedy=remedy, is_minor=True, was_measured=False)
+        return replace(problem, remedy=remedy, is_minor=True, was_measured=False)
     remedy = with_reason(f"Hive 4.0.1 cannot compact it, as {why}. Write a merged copy.", table)
     return replace(
-        found, remedy=remedy, parts=(), statements=statements.copy(table), was_measured=False, suggests=(MANUAL_COPY,)
+        problem, remedy=remedy, parts=(), statements=statements.copy(table), was_measured=False, suggests=(MANUAL_COPY,)
     )
 
 
@@ -309,9 +311,11 @@ def no_column_statistics(table: Table) -> Iterator[Problem]:
         return
     if "FOR COLUMNS" in statements.analyze(table, parts[0]):
         newest = sorted(parts, key=lambda part: part.order)[-MOST_STATEMENTS:]
-        found = to_analyze(table, newest, "NO_STATISTICS", "its columns have no statistics, so Hive guesses its joins")
+        problem = to_analyze(
+            table, newest, "NO_STATISTICS", "its columns have no statistics, so Hive guesses its joins"
+        )
         more = f" These are the newest of {len(parts):,} such partitions." * (len(newest) < len(parts))
-        yield replace(found, remedy=f"{found.remedy} {EACH_LOAD}{more}", cost_bytes=found.cost_bytes // 10)
+        yield replace(problem, remedy=f"{problem.remedy} {EACH_LOAD}{more}", cost_bytes=problem.cost_bytes // 10)
 
 
 def is_outgrown(table: Table, part: Part) -> bool:

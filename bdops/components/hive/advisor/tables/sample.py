@@ -70,11 +70,11 @@ def failure(table: Table, part: Part, error: str) -> str:
 def notes(table: Table, part: Part, names: Sequence[str], rows: Sequence[Sequence[Any]]) -> Iterator[Note]:
     """Check the column `names` and `rows` that `SELECT *` returned."""
     columns = _columns(table, names, rows)
-    found = [*_misreadings(table, part, columns), *_check_strings(columns)] or [*_with_delimiter(columns)]
+    remarks = [*_misreadings(table, part, columns), *_check_strings(columns)] or [*_with_delimiter(columns)]
     storage = table.other_storage.get(part.name, table.storage)
-    found = found or [*_check_empty_rows(columns, storage)]
-    found += (*_check_booleans(columns, table, storage), *_check_nested_maps(columns, table.columns, storage))
-    found += (
+    remarks = remarks or [*_check_empty_rows(columns, storage)]
+    remarks += (*_check_booleans(columns, table, storage), *_check_nested_maps(columns, table.columns, storage))
+    remarks += (
         *_check_renamed(columns, storage),
         *_check_blanks(columns),
         *_check_padding(columns, table.columns),
@@ -82,7 +82,7 @@ def notes(table: Table, part: Part, names: Sequence[str], rows: Sequence[Sequenc
         *_check_writers(columns, storage),
         *_check_times(columns, table.columns),
     )
-    for text in found:
+    for text in remarks:
         options = [key for key in table.table_options if key in text.suggests]
         reminders = (f"TBLPROPERTIES has `{key}`: change it there too." for key in options)
         yield note(table, part, len(rows), text.followed_by(*reminders))
@@ -103,19 +103,19 @@ def _misreadings(table: Table, part: Part, columns: Columns) -> list[Note]:
         return []
     storage = table.other_storage.get(part.name, table.storage)
     kind = "json" if "json" in storage.serde.lower() else table.spark_format or storage.format
-    found = list(_check_text(columns, table, storage)) if kind == "text" else []
-    if not found and (empty := list(_only_null(columns, table.columns))):
+    remarks = list(_check_text(columns, table, storage)) if kind == "text" else []
+    if not remarks and (empty := list(_only_null(columns, table.columns))):
         is_regex = storage.serde.endswith("RegexSerDe")
         has_time = kind == "json" and any(table.columns.get(name) == "timestamp" for name in empty)
         only_null = Note("only_null", columns=format_list(empty, 5))
-        found.append(
+        remarks.append(
             only_null.followed_by(
                 Note("null_with_regex" if is_regex else _NULL_CAUSES.get(kind, "null_in_other_format")),
                 Note("json_time_format") if has_time else None,
                 "If the files have NULL too, check their writer: a cast that fails gives NULL and no error.",
             )
         )
-    return found
+    return remarks
 
 
 def note(table: Table, part: Part, rows: int, finding: Note) -> Note:
@@ -174,7 +174,7 @@ def _check_renamed(columns: Columns, storage: Storage) -> Iterator[Note]:
     """Old files are read first. A column that was added later is not followed by a filled one."""
     names = list(columns) if storage.format == "parquet" else []
     for n, name in enumerate(names):
-        rest = list(dropwhile(lambda one: one is None, columns[name]))
+        rest = list(dropwhile(lambda value: value is None, columns[name]))
         is_followed = any(columns[later][0] is not None for later in names[n + 1 :])
         if is_followed and 0 < len(rest) < len(columns[name]) and None not in rest:
             yield Note("parquet_column_renamed", name=name)
@@ -318,7 +318,7 @@ def _likely_delimiter(lines: Sequence[str], fields: int) -> str | None:
     signs = [delimiter for delimiter in _DELIMITERS if all(delimiter in line for line in lines)]
     if signs and not signs[0].isprintable():  # Values rarely contain these.
         return signs[0]
-    return min(signs, key=lambda one: sum(abs(line.count(one) + 1 - fields) for line in lines), default=None)
+    return min(signs, key=lambda sign: sum(abs(line.count(sign) + 1 - fields) for line in lines), default=None)
 
 
 def _begins_without_numbers(columns: Columns, types: Mapping[str, str]) -> bool:
@@ -354,7 +354,7 @@ def _pushed(columns: Columns, types: Mapping[str, str]) -> str | None:
         return re.sub(r"\d+(?:\.\d+)?", "0", str(value).removeprefix("-"))
 
     is_text = {name: bool(re.match("string|(?:var)?char", types.get(name, ""))) for name in columns}
-    for name, after in pairwise(dropwhile(lambda one: not is_text[one], columns)):
+    for name, after in pairwise(dropwhile(lambda item: not is_text[item], columns)):
         if not is_text[name] and is_text[after]:
             forms = {form(value) for value in columns[name] if value is not None}
             own = [value for value, other in zip(columns[name], columns[after], strict=True) if form(other) in forms]

@@ -60,7 +60,9 @@ def _hosts(homes: Iterable[Home]) -> Iterator[tuple[Home, list[Home]]]:
     """Yield each distinct location with the locations of other tables inside it, if a DROP of either deletes files."""
     at: dict[str, dict[str, Home]] = defaultdict(dict)
     within: dict[str, list[Home]] = defaultdict(list)
-    for home in sorted((home for home in homes if home.location), key=lambda one: (not one.deletes, "/" in one.name)):
+    for home in sorted(
+        (home for home in homes if home.location), key=lambda item: (not item.deletes, "/" in item.name)
+    ):
         folder = on_any_hdfs(home.location).rstrip("/")
         if home.deletes or folder not in at:
             at[folder].setdefault(address_of(home.location), home)

@@ -32,7 +32,7 @@ def literal(text: str) -> str:
     Control characters and `$` become octal escapes, so that Hive does not expand `${...}`.
     """
     escaped = re.sub(r"['\\]", r"\\\g<0>", text)
-    return "'" + re.sub(r"[$\x00-\x1f]", lambda one: f"\\{ord(one[0]):03o}", escaped) + "'"
+    return "'" + re.sub(r"[$\x00-\x1f]", lambda match: f"\\{ord(match[0]):03o}", escaped) + "'"
 
 
 def name_of(table: Table, suffix: str = "") -> str:
@@ -337,7 +337,7 @@ def _stored(table: Table, properties: dict[str, str], *, external: bool, in_two:
     # An earlier copy keeps its directory when it is renamed, and Hive would replace its files. CREATE ... AS refuses a
     # non-empty LOCATION. An INSERT does not, so it gets a directory that no other statement can have.
     # Escape as Hive does, so that `y/x` is not inside y's directory.
-    name = re.sub(r"\W", lambda one: f"-{ord(one[0])}-", table.name)
+    name = re.sub(r"\W", lambda match: f"-{ord(match[0])}-", table.name)
     if external and in_two:
         start = f"{table.database_location}/{name}" if table.database_location else table.location.rstrip("/")
         words.append(f"LOCATION {literal(f'{start}_new_')[:-1]}${{hiveconf:hive.query.id}}'")

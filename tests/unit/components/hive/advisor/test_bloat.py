@@ -22,7 +22,7 @@ def why(text: str, **views: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "output"),
     [
         (nested(11), "4,194,304 terms"),
         (nested(8, "SELECT * FROM (SELECT concat(t.x, t.x, t.x, t.x) AS x FROM ({}) t) s"), "65,536 terms"),
@@ -39,8 +39,8 @@ def why(text: str, **views: str) -> str:
     ],
     ids=count(),
 )
-def test_what_multiplies_is_named(text: str, said: str) -> None:
-    assert said in why(text)
+def test_what_multiplies_is_named(text: str, output: str) -> None:
+    assert output in why(text)
 
 
 @pytest.mark.parametrize(
@@ -66,19 +66,19 @@ def test_the_queries_of_the_lab_are_sent() -> None:
 
 
 @pytest.mark.parametrize(
-    ("step", "said"),
+    ("step", "output"),
     [
         ("SELECT concat(`@`.`x`, `@`.`x`, `@`.`x`) AS `x` FROM `shop`.`@`", "59,049 terms"),
         ("SELECT `x` FROM `shop`.`@` UNION ALL SELECT `x` FROM `shop`.`@`", "1,024 scans"),
     ],
 )
-def test_views_multiply_too(step: str, said: str) -> None:
+def test_views_multiply_too(step: str, output: str) -> None:
     views = {f"v{n + 1}": step.replace("@", f"v{n}") for n in range(10)}
-    assert said in why("SELECT x FROM v10", **views)
+    assert output in why("SELECT x FROM v10", **views)
     assert not why("SELECT x FROM v3", **views)
     assert why("SELECT x FROM (books JOIN v10 ON true)", **views)
     bare = {f"other.{name}": text.replace("`shop`.", "") for name, text in views.items()}  # As Spark keeps them.
-    assert said in why("SELECT x FROM other.v10", **bare)
+    assert output in why("SELECT x FROM other.v10", **bare)
     assert not why("SELECT x FROM other.v10", **views)
     assert not why("WITH v10 AS (SELECT x FROM books) SELECT x FROM v10", **views)
 

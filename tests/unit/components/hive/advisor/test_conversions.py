@@ -36,9 +36,9 @@ def test_only_a_plain_call_on_a_text_of_a_table_is_tried(text: str, trials: list
 @pytest.mark.parametrize(
     ("condition", "leaves_out"),
     [
-        *((one, True) for one in ("code = '7'", "1 = 0", "id > 1", "substr(code, 1, 1) = '7'", "id IS NOT NULL")),
+        *((form, True) for form in ("code = '7'", "1 = 0", "id > 1", "substr(code, 1, 1) = '7'", "id IS NOT NULL")),
         ("NOT (code IS NULL OR code IN ('a', 'b'))", True),
-        *((one, False) for one in ("1 = 1", "code IS NOT NULL AND code <> ''", "cast(code AS int) > 7")),
+        *((form, False) for form in ("1 = 1", "code IS NOT NULL AND code <> ''", "cast(code AS int) > 7")),
     ],
 )
 def test_a_condition_may_keep_the_failing_texts_from_a_call(condition: str, leaves_out: bool) -> None:
@@ -53,12 +53,12 @@ def test_a_note_has_no_letter_or_digit_of_a_value() -> None:
 
 
 @pytest.mark.parametrize(
-    ("texts", "is_told"),
+    ("texts", "is_reported"),
     [(("9", "10"), True), (("-85.0", "-97.2"), True), (("09", "10"), False), (("9", "10", "a"), False)],
 )
 def test_the_largest_of_numbers_in_texts_is_doubted_where_their_order_differs(
-    texts: tuple[str, ...], is_told: bool
+    texts: tuple[str, ...], is_reported: bool
 ) -> None:
     (call,) = calls("max(code) OVER (PARTITION BY id), min(code), max(id) FROM t")
     rows = [(text, None if text.isalpha() else float(text)) for text in texts]
-    assert ("max_compares_strings" in str(conversions.note(call, rows))) is is_told
+    assert ("max_compares_strings" in str(conversions.note(call, rows))) is is_reported

@@ -19,10 +19,10 @@ from bdops.components.hive.advisor.tables.listing import Entry, Folder
 from tests.support.hive import recorded
 from tests.support.hive.states import DATA
 from tests.support.hive.tables import TEXT
-from tests.support.hive.timelines import told
+from tests.support.hive.timelines import describe_timeline
 
 FILE = DATA / "everyday-queries-4.0.1.json.gz"
-SAID = [
+EXPECTED = [
     (
         (
             "select max(b.name) from (select device, amount from log where status<3) a left join dim b on "
@@ -65,7 +65,7 @@ SAID = [
     ("select id,user_id,amount from log union all select id,amount,user_id from shop.orders", "amount below user_id"),
     ("select a.id,b.name from log a left join dim b on a.id=b.id and a.status=1", "on_keeps_outer_rows"),
 ]
-NOT_SAID = [
+UNEXPECTED = [
     ("insert overwrite table flat select id,user_id,amount from log distribute by rand()", "ORDER BY"),
     (
         "select country,status,amount,count(distinct code) from log group by country,status,amount with cube",
@@ -116,17 +116,17 @@ def hive() -> Hive:
 
 def printed(hive: Hive, text: str) -> str:
     (statement,) = script.statements(text, database="sweep", name="q")
-    found = analyze(hive, statement, prove_within_bytes=1 << 30, repeats=True)
-    assert found
-    return "\n".join(line for line, _ in reports.lines(found))
+    analysis = analyze(hive, statement, prove_within_bytes=1 << 30, repeats=True)
+    assert analysis
+    return "\n".join(line for line, _ in reports.lines(analysis))
 
 
-@pytest.mark.parametrize(("text", "words"), SAID)
+@pytest.mark.parametrize(("text", "words"), EXPECTED)
 def test_the_cause_is_named(hive: Hive, text: str, words: str) -> None:
     assert words in printed(hive, text)
 
 
-@pytest.mark.parametrize(("text", "words"), NOT_SAID)
+@pytest.mark.parametrize(("text", "words"), UNEXPECTED)
 def test_unknown_facts_are_not_claimed(hive: Hive, text: str, words: str) -> None:
     assert words not in printed(hive, text)
 
@@ -157,8 +157,8 @@ def test_a_rewrite(hive: Hive, old: str, new: str, mib: int, words: str) -> None
 )
 def test_a_table_and_its_files(table: Table, names: str, words: str) -> None:
     folder = Folder(location="/t", entries=tuple(Entry(name=name, size_bytes=1 << 30) for name in names.split()))
-    said = " ".join((*definition.notes(table), *folders.notes(table, None, folder)))
-    assert words in said if words else not said
+    output = " ".join((*definition.notes(table), *folders.notes(table, None, folder)))
+    assert words in output if words else not output
 
 
 def test_a_new_hour_of_a_known_day() -> None:
@@ -170,7 +170,7 @@ def test_a_new_hour_of_a_known_day() -> None:
 
 
 def reducing(*percents: int) -> list[str]:
-    return [f"Stage-1 map = 100%,  reduce = {one}%" for one in percents]
+    return [f"Stage-1 map = 100%,  reduce = {percent}%" for percent in percents]
 
 
 @pytest.mark.parametrize(
@@ -191,5 +191,5 @@ def reducing(*percents: int) -> list[str]:
     ],
 )
 def test_progress_every_two_minutes(progress: list[str], words: str) -> None:
-    said = told([f"2026-03-01 10:{2 * n:02}:00,101 {line}" for n, line in enumerate(progress)])
-    assert words in said if words else not said
+    output = describe_timeline([f"2026-03-01 10:{2 * n:02}:00,101 {line}" for n, line in enumerate(progress)])
+    assert words in output if words else not output

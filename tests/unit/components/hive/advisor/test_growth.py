@@ -41,8 +41,8 @@ def test_a_large_statement_does_not_hide_one_that_grew(new: list[str], grown: st
         ]
         for texts in ([LARGE, DAY], new)
     )
-    told = reports.report(BatchResult(analyses=after, old=before, failed={}, pairs=growth.pairs(before, after)))
-    assert (told.status, grown in str(told.summary)) == ("warning" if grown else "ok", True)
+    report = reports.report(BatchResult(analyses=after, old=before, failed={}, pairs=growth.pairs(before, after)))
+    assert (report.status, grown in str(report.summary)) == ("warning" if grown else "ok", True)
 
 
 @pytest.mark.parametrize(
@@ -74,18 +74,23 @@ def test_a_set_without_its_semicolon_does_not_hide_a_query() -> None:
 
 
 def test_the_reader_of_a_changed_view_is_named() -> None:
-    old, new = (statements(f"ALTER VIEW d.v AS {one};\nSELECT a FROM d.`v`;\nSELECT v FROM t") for one in (DAY, MONTH))
+    old, new = (
+        statements(f"ALTER VIEW d.v AS {form};\nSELECT a FROM d.`v`;\nSELECT v FROM t") for form in (DAY, MONTH)
+    )
     assert growth.unmeasured(old, new, []) == ["f:2"]
 
 
 @pytest.mark.parametrize(("name", "notes"), [("t", 1), ("`D`.t", 0)])
 def test_the_database_of_a_running_query_is_a_guess(name: str, notes: int) -> None:
-    found = Analysis(statement=statements(f"SELECT a FROM {name}")[0], scanned_bytes=Counter({"d.t": 1}))
-    assert len(with_guess(found).notes) == notes
+    analysis = Analysis(statement=statements(f"SELECT a FROM {name}")[0], scanned_bytes=Counter({"d.t": 1}))
+    assert len(with_guess(analysis).notes) == notes
 
 
 @pytest.mark.parametrize("is_refused", [True, False])
 def test_an_insert_that_hive_will_refuse_is_a_warning(is_refused: bool) -> None:
-    one = Analysis(statement=Statement(name="q", text="", database="d"), is_refused=is_refused)
-    told = reports.report(BatchResult(analyses=[one], old=None, failed={}))
-    assert (told.status == "warning", str(told.summary).startswith("Hive will refuse q")) == (is_refused, is_refused)
+    analysis = Analysis(statement=Statement(name="q", text="", database="d"), is_refused=is_refused)
+    report = reports.report(BatchResult(analyses=[analysis], old=None, failed={}))
+    assert (report.status == "warning", str(report.summary).startswith("Hive will refuse q")) == (
+        is_refused,
+        is_refused,
+    )

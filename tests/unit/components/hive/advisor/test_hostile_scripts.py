@@ -45,9 +45,9 @@ def last(text: str, database: str = "d") -> Statement:
 
 
 def advised(hive: Hive, text: str, database: str = "d", within_bytes: int | None = None) -> Analysis:
-    found = analyze(hive, last(text, database), prove_within_bytes=within_bytes)
-    assert found
-    return found
+    analysis = analyze(hive, last(text, database), prove_within_bytes=within_bytes)
+    assert analysis
+    return analysis
 
 
 @pytest.mark.parametrize(
@@ -71,8 +71,10 @@ def test_a_keyword_right_behind_a_number_is_seen(number: str) -> None:
 
 @pytest.mark.parametrize("function", ["get_splits", "get_llap_splits", "get_sql_schema"])
 def test_a_function_that_takes_a_statement_is_not_run(function: str) -> None:
-    found = advised(hive := Warehouse(), QUERY.replace("SELECT i", f"SELECT {function}('x', 1)"), within_bytes=1 << 30)
-    assert found.not_proved
+    analysis = advised(
+        hive := Warehouse(), QUERY.replace("SELECT i", f"SELECT {function}('x', 1)"), within_bytes=1 << 30
+    )
+    assert analysis.not_proved
     assert not hive.ran
 
 
@@ -114,8 +116,8 @@ def test_a_setting_holds_until_it_is_taken_back(then: str, settings: dict[str, s
 
 
 def test_comments_are_read_as_hive_reads_them() -> None:
-    (one,) = script.statements("USE a /* b */; /* c /* d */ SELECT 1; */ SELECT 2", database="d", name="q")
-    assert (one.database, one.text) == ("a", "SELECT 2")
+    (statement,) = script.statements("USE a /* b */; /* c /* d */ SELECT 1; */ SELECT 2", database="d", name="q")
+    assert (statement.database, statement.text) == ("a", "SELECT 2")
 
 
 @pytest.mark.parametrize(
@@ -133,9 +135,9 @@ def test_a_rewrite_notes_that_it_holds_for_one_value_of_a_variable() -> None:
 
 @pytest.mark.parametrize("text", NOT_AS_WRITTEN)
 def test_no_statement_is_printed_that_bdops_has_made_up(text: str) -> None:
-    found = advised(kept(), text, "shop")
-    assert not any(tip.problem.statements for tip in found.suggestions)
-    assert NOT_AS_WRITTEN[text] in "\n".join(line for line, _ in reports.lines(found))
+    analysis = advised(kept(), text, "shop")
+    assert not any(tip.problem.statements for tip in analysis.suggestions)
+    assert NOT_AS_WRITTEN[text] in "\n".join(line for line, _ in reports.lines(analysis))
 
 
 @pytest.mark.parametrize("made", ["TABLE IF NOT EXISTS t", "TABLE other.t"])

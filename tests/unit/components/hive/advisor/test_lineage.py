@@ -42,7 +42,7 @@ EXPLODED = "SELECT id, x FROM d.t LATERAL VIEW explode(array(1, 2)) e AS x"
 def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: list[str | None]) -> None:
     seen = explained(text)
     *_, (_, outermost) = lineage.selects(seen.query, seen.tables)
-    assert [one.origin and one.origin.column for _, one in outermost.result()] == columns
+    assert [item.origin and item.origin.column for _, item in outermost.result()] == columns
 
 
 @pytest.mark.parametrize(
@@ -118,8 +118,8 @@ def test_a_column_has_an_origin_only_where_its_type_is_sure(text: str, columns: 
     ],
 )
 def test_a_note_comes_only_where_it_applies(text: str, wrong: str, right: str, words: str) -> None:
-    said = [" ".join(map(str, results.notes(explained(text.format(one))))) for one in (wrong, right)]
-    assert [words in one for one in said] == [True, False]
+    output = [" ".join(map(str, results.notes(explained(text.format(form))))) for form in (wrong, right)]
+    assert [words in form for form in output] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -138,7 +138,7 @@ def test_a_condition_above_a_view_is_rewritten_only_if_it_reaches_the_files() ->
     seen = explained("SELECT x FROM v WHERE v.id + 1 = 8")
     (hidden,) = rewrites.hidden_filters(seen.query, seen.tables)
     filters = ("((id + 1L) = 8L)", "id is not null", "((paid + 1L) = 8L)")
-    scans = [Scan(table="d.t", column_statistics=True, pruned_late=False, filter=one) for one in filters]
+    scans = [Scan(table="d.t", column_statistics=True, pruned_late=False, filter=form) for form in filters]
     assert (hidden.edit.text, [hidden.reaches([scan]) for scan in scans]) == ("v.id = 7", [True, False, False])
 
 
@@ -154,8 +154,8 @@ def test_a_condition_above_a_view_is_rewritten_only_if_it_reaches_the_files() ->
 )
 def test_no_rewrite_is_given_where_hive_could_change_the_rows(text: str, unsafe: str, safe: str) -> None:
     flaw = Issue(Problem(rule="HIDDEN_FILTER", table="d.t", what="", remedy="", cost_bytes=1), (sql.Edit(0, 0, ""),))
-    left = [hazards.guarded(explained(text.format(one)), [flaw])[0] for one in (unsafe, safe)]
-    assert [one.has_new_form for one in left] == [False, True]
+    left = [hazards.guarded(explained(text.format(form)), [flaw])[0] for form in (unsafe, safe)]
+    assert [form.has_new_form for form in left] == [False, True]
 
 
 def test_a_rewrite_does_not_run_into_the_next_word() -> None:
@@ -171,14 +171,14 @@ def test_a_switch_that_may_keep_the_rows_right_stays_off() -> None:
 
 @pytest.mark.parametrize("is_view", [True, False])
 def test_an_unparsed_query_is_checked_by_its_tokens(is_view: bool) -> None:
-    def judged(rest: str) -> tuple[bool, bool]:
+    def check(rest: str) -> tuple[bool, bool]:
         text = f"SELECT id, _UTF8 'cube' x FROM d.t {rest}"
         assert sql.tree_of(text) is None
         seen = explained("SELECT id FROM v", text) if is_view else explained(text)
         return any(hazards.rewrite_hazards(seen)), hazards.needs_off(seen, "hive.cbo.enable", Plan())
 
     rests = ("", "GROUP BY id WITH ROLLUP", "LATERAL VIEW explode(array(1)) e AS y")
-    assert list(map(judged, rests)) == [(False, False), (True, False), (False, True)]
+    assert list(map(check, rests)) == [(False, False), (True, False), (False, True)]
 
 
 def test_a_condition_on_the_left_of_an_anti_join_gets_one_note() -> None:
@@ -200,14 +200,14 @@ def test_a_condition_on_the_left_of_an_anti_join_gets_one_note() -> None:
     ],
 )
 def test_expressions_that_are_never_null(text: str, nullable: str, never: str) -> None:
-    both = (explained(text.format(one)) for one in (nullable, never))
-    assert [len(lineage.nullable(one.query, one.tables, one.query.tree.expressions)) for one in both] == [1, 0]
+    both = (explained(text.format(form)) for form in (nullable, never))
+    assert [len(lineage.nullable(form.query, form.tables, form.query.tree.expressions)) for form in both] == [1, 0]
 
 
 def test_a_flag_with_three_values_has_one_for_no_match() -> None:
     text = "SELECT if(t.code <> v.x, 'changed', {}) FROM t LEFT JOIN v ON t.id = v.id".format
-    both = (explained(text(one)) for one in ("'same'", "if(v.x = t.code, 'same', 'new')"))
-    assert [any("unmatched_counts_as_equal" in str(note) for note in results.notes(one)) for one in both] == [
+    both = (explained(text(form)) for form in ("'same'", "if(v.x = t.code, 'same', 'new')"))
+    assert [any("unmatched_counts_as_equal" in str(note) for note in results.notes(form)) for form in both] == [
         True,
         False,
     ]
@@ -252,9 +252,9 @@ def test_a_flag_with_three_values_has_one_for_no_match() -> None:
     ],
 )
 def test_the_optimizer_stays_off_where_it_would_overlook_a_null(text: str, odd: str, sound: str) -> None:
-    both = [explained(f"SELECT {text.format(one)}") for one in (odd, sound)]
-    assert [any(hidden_nulls.notes(one)) for one in both] == [True, False]
-    assert [hazards.needs_off(one, optimizer.CBO, Plan()) for one in both] == [True, False]
+    both = [explained(f"SELECT {text.format(form)}") for form in (odd, sound)]
+    assert [any(hidden_nulls.notes(form)) for form in both] == [True, False]
+    assert [hazards.needs_off(form, optimizer.CBO, Plan()) for form in both] == [True, False]
 
 
 def test_a_division_in_a_view_is_named_as_the_views() -> None:
@@ -274,8 +274,8 @@ def test_a_division_in_a_view_is_named_as_the_views() -> None:
     ],
 )
 def test_a_match_can_have_a_null_unless_its_on_rules_that_out(text: str, odd: str, sound: str) -> None:
-    both = (explained(f"SELECT t.id FROM t LEFT JOIN {text.format(one)}") for one in (odd, sound))
-    assert [any(hazards.lost_nulls(replace(one, plan=Plan(anti_joins=True)))) for one in both] == [True, False]
+    both = (explained(f"SELECT t.id FROM t LEFT JOIN {text.format(form)}") for form in (odd, sound))
+    assert [any(hazards.lost_nulls(replace(form, plan=Plan(anti_joins=True)))) for form in both] == [True, False]
 
 
 DAILY = Table(database="d", name="t", format="orc", columns={"id": "int", "tags": "array<int>"}, keys={"ds": "string"})
@@ -294,8 +294,8 @@ DAILY = Table(database="d", name="t", format="orc", columns={"id": "int", "tags"
     ],
 )
 def test_an_insert_must_fit_its_table(rest: str, words: str | None) -> None:
-    told = writing.refusals(replace(explained(f"INSERT INTO t {rest}"), target=DAILY))
-    assert [words and words in note for note in told] == ([True] if words else [])
+    refused = writing.refusals(replace(explained(f"INSERT INTO t {rest}"), target=DAILY))
+    assert [words and words in note for note in refused] == ([True] if words else [])
 
 
 @pytest.mark.parametrize(

@@ -29,14 +29,14 @@ from tests.support.hive.contexts import explained
     ],
 )
 def test_the_indexes_need_the_optimizer_for_a_constant_of_another_type(text: str, odd: str, sound: str) -> None:
-    on = [explained(f"SELECT {text.format(one)}") for one in (odd, sound)]
-    off = [replace(one, uses_cbo=False) for one in on]
-    assert [any(optimizer.missing_rows(one)) for one in (*off, *on)] == [True, False, False, False]
-    assert [any(optimizer.cautions(one, ["DISTRIBUTE BY"])) for one in (*on, *off)] == [True, False, False, False]
-    assert [any(hazards.rewrite_hazards(one)) for one in (*off, *on)] == [True, False, False, False]
-    assert [INDEX_FILTER in optimizer.turned_off(one) for one in on] == [True, False]
-    unindexed = [replace(one, uses_indexes=False) for one in off]
-    assert [hazards.needs_off(one, INDEX_FILTER, Plan()) for one in unindexed] == [True, False]
+    on = [explained(f"SELECT {text.format(form)}") for form in (odd, sound)]
+    off = [replace(form, uses_cbo=False) for form in on]
+    assert [any(optimizer.missing_rows(form)) for form in (*off, *on)] == [True, False, False, False]
+    assert [any(optimizer.cautions(form, ["DISTRIBUTE BY"])) for form in (*on, *off)] == [True, False, False, False]
+    assert [any(hazards.rewrite_hazards(form)) for form in (*off, *on)] == [True, False, False, False]
+    assert [INDEX_FILTER in optimizer.turned_off(form) for form in on] == [True, False]
+    unindexed = [replace(form, uses_indexes=False) for form in off]
+    assert [hazards.needs_off(form, INDEX_FILTER, Plan()) for form in unindexed] == [True, False]
     assert not any(optimizer.missing_rows(unindexed[0]))
 
 

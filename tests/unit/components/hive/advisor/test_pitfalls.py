@@ -50,7 +50,7 @@ def noted(text: str) -> list[str]:
     ],
 )
 def test_only_the_risky_form_gets_a_note(text: str, odd: str, sound: str) -> None:
-    assert [len(noted(f"SELECT {text.format(one)}")) for one in (odd, sound)] == [1, 0]
+    assert [len(noted(f"SELECT {text.format(form)}")) for form in (odd, sound)] == [1, 0]
 
 
 @pytest.mark.parametrize(
@@ -64,12 +64,15 @@ def test_not_in_drops_nulls(condition: str, count: int) -> None:
 @pytest.mark.parametrize(
     ("where", "is_empty"),
     [
-        *((one, True) for one in ("a <= 19 AND a >= 20", "a BETWEEN 1.5 AND -1", "a > 1e3 AND a < 09")),
-        *((one, False) for one in ("a < 1 OR a > 2", "a < 1 AND b > 2", "a NOT BETWEEN 2 AND 1", "a BETWEEN 9 AND 10")),
+        *((item, True) for item in ("a <= 19 AND a >= 20", "a BETWEEN 1.5 AND -1", "a > 1e3 AND a < 09")),
+        *(
+            (item, False)
+            for item in ("a < 1 OR a > 2", "a < 1 AND b > 2", "a NOT BETWEEN 2 AND 1", "a BETWEEN 9 AND 10")
+        ),
     ],
 )
 def test_a_range_with_swapped_ends(where: str, is_empty: bool) -> None:
-    assert any("swapped" in one for one in noted(f"SELECT a FROM t WHERE {where}")) == is_empty
+    assert any("swapped" in item for item in noted(f"SELECT a FROM t WHERE {where}")) == is_empty
 
 
 @pytest.mark.parametrize(
@@ -84,8 +87,8 @@ def test_a_range_with_swapped_ends(where: str, is_empty: bool) -> None:
     ],
 )
 def test_an_inner_join_drops_totals(totals: str, join: str, is_lost: bool) -> None:
-    said = noted(f"SELECT * FROM (SELECT a, b, count(*) n FROM t GROUP BY a, b {totals}) s {join}")
-    assert any("rows of totals" in one for one in said) == is_lost
+    output = noted(f"SELECT * FROM (SELECT a, b, count(*) n FROM t GROUP BY a, b {totals}) s {join}")
+    assert any("rows of totals" in item for item in output) == is_lost
 
 
 @pytest.mark.parametrize(

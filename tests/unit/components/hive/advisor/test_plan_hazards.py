@@ -37,7 +37,7 @@ def hive() -> Recorded:
 
 
 def test_decimals_that_were_not_looked_at_are_not_called_right(hive: Recorded) -> None:
-    refusing = {key: {"failed": "no"} if "VECTORIZATION" in key else one for key, one in hive.kept.items()}
+    refusing = {key: {"failed": "no"} if "VECTORIZATION" in key else item for key, item in hive.kept.items()}
     for key in [key for key in refusing if "VECTORIZATION" in key]:
         as_text = key.replace("FORMATTED ", "").replace('"hive.query.', '"hive.explain.user": "false", "hive.query.')
         refusing[as_text] = {"failed": "no"}
@@ -74,7 +74,7 @@ def on_hive_3(plan: Plan, kind: str, text: str = "SELECT v FROM t") -> QueryCont
     ],
 )
 def test_old_indexes_stay_off_for_a_condition_that_they_can_get_wrong(kind: str, unsafe: str, safe: str) -> None:
-    plans = (plan_of({"Stage-1": {"Filter Operator": {"predicate:": one}}}) for one in (unsafe, safe))
+    plans = (plan_of({"Stage-1": {"Filter Operator": {"predicate:": form}}}) for form in (unsafe, safe))
     assert [on_hive_3(plan, kind).unsafe_for_indexes for plan in plans] == [["v"], []]
     several = f"FROM t INSERT INTO a SELECT 1 INSERT INTO b SELECT 1 WHERE {unsafe}"
     assert on_hive_3(Plan(), kind, several).unsafe_for_indexes == ["v"]

@@ -16,9 +16,9 @@ from tests.support.hive.warehouse import PART, QUERY, TABLE, Warehouse
 
 
 def advised(hive: Warehouse, text: str, within_bytes: int | None = 10 * MIB) -> Analysis:
-    found = analyze(hive, Statement(name="q", text=text, database="d"), prove_within_bytes=within_bytes)
-    assert found
-    return found
+    analysis = analyze(hive, Statement(name="q", text=text, database="d"), prove_within_bytes=within_bytes)
+    assert analysis
+    return analysis
 
 
 def test_only_a_proof_runs_a_query_and_never_the_part_that_writes() -> None:
@@ -79,5 +79,5 @@ def test_no_proof_if_hive_does_not_report_where_tasks_run() -> None:
     ids=["it skips what was not run", "the run shows it", "it skips too little"],
 )
 def test_a_part_can_hide_a_gain(new: range, hidden: tuple[int, int] | None) -> None:
-    every, some, run = ({"shop.events": [f"n={n}" for n in one]} for one in (range(100), new, range(68, 100)))
+    every, some, run = ({"shop.events": [f"n={n}" for n in item]} for item in (range(100), new, range(68, 100)))
     assert hidden_gain(every, some, run) == hidden

@@ -15,11 +15,11 @@ from tests.support.hive.refusals import CASES, WRITES
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["says"] or "not told")
 def test_the_statement_reveals_the_cause(case: dict[str, Any]) -> None:
-    said = refusals.next_step(case["error"], sql.Statement(name="q", text=case["sql"], database="d"))
+    output = refusals.next_step(case["error"], sql.Statement(name="q", text=case["sql"], database="d"))
     assert (
-        case["says"] in (said or "")
+        case["says"] in (output or "")
         if case["says"]
-        else (said or "")[:40] == str(diagnose_error(case["error"]) or "")[:40]
+        else (output or "")[:40] == str(diagnose_error(case["error"]) or "")[:40]
     )
 
 
@@ -38,8 +38,8 @@ def test_a_position_in_another_text_is_ignored(error: str) -> None:
 @pytest.mark.parametrize(("text", "why"), WRITES.items())
 def test_the_clauses_before_a_select_are_checked(text: str, why: str | None) -> None:
     seen = explained(text)
-    said = " ".join(writing.refusals(replace(seen, target=seen.tables["d.t"] if " t " in seen.query.head else None)))
-    assert why in said if why else not said
+    output = " ".join(writing.refusals(replace(seen, target=seen.tables["d.t"] if " t " in seen.query.head else None)))
+    assert why in output if why else not output
 
 
 def test_a_call_in_a_partition_clause_names_no_key() -> None:

@@ -26,12 +26,12 @@ TABLES = {"d.t": T}
 
 
 def query(text: str) -> Query:
-    (found,) = reading.queries_of(Statement(name="q", text=text, database="d"))
-    return found
+    (parsed_query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
+    return parsed_query
 
 
 def rewritten(text: str) -> str:
-    return sql.edited(text, (one.edit for one in rewrites.hidden_filters(query(text), TABLES)))
+    return sql.edited(text, (item.edit for item in rewrites.hidden_filters(query(text), TABLES)))
 
 
 SAME = {
@@ -89,7 +89,7 @@ def test_what_could_change_a_row_is_not_rewritten(condition: str) -> None:
 
 
 def split(text: str) -> str:
-    return sql.edited(text, (one.edit for one in rewrites.split_ors(query(text), TABLES)))
+    return sql.edited(text, (item.edit for item in rewrites.split_ors(query(text), TABLES)))
 
 
 @pytest.mark.parametrize(
@@ -151,7 +151,7 @@ def test_a_name_that_only_resembles_the_table_is_kept() -> None:
 
 
 @pytest.mark.parametrize(
-    ("subquery", "found"),
+    ("subquery", "expected"),
     [
         ("SELECT max(ds) FROM t", True),
         ("select MAX(x.ds) m from d.t x", True),
@@ -165,16 +165,16 @@ def test_a_name_that_only_resembles_the_table_is_kept() -> None:
         ("SELECT min(ds) FROM t", False),
     ],
 )
-def test_only_the_plain_largest_key_is_the_newest_partition(subquery: str, found: bool) -> None:
+def test_only_the_plain_largest_key_is_the_newest_partition(subquery: str, expected: bool) -> None:
     text = f"SELECT 1 FROM t WHERE (ds = ({subquery}))"
-    pieces = [text[one.start : one.end] for one in rewrites.newest_by_subquery(query(text), TABLES)]
-    assert pieces == [f"({subquery})"] * found
+    pieces = [text[item.start : item.end] for item in rewrites.newest_by_subquery(query(text), TABLES)]
+    assert pieces == [f"({subquery})"] * expected
 
 
 @pytest.mark.parametrize(("test", "new"), [("=", "= '9'"), ("IN", "IN ('9')"), ("NOT IN", None)])
 def test_the_newest_value_takes_the_place_of_its_subquery(test: str, new: str | None) -> None:
     text = f"SELECT 1 FROM t WHERE ds {test} (SELECT max(ds) FROM t)"
-    flaws = [rules.newest_finding(one, "'9'") for one in rewrites.newest_by_subquery(query(text), TABLES)]
+    flaws = [rules.newest_finding(item, "'9'") for item in rewrites.newest_by_subquery(query(text), TABLES)]
     assert [sql.edited(text, flaw.edits) for flaw in flaws] == ([f"SELECT 1 FROM t WHERE ds {new}"] if new else [])
 
 
@@ -306,5 +306,5 @@ JOINED = "SELECT t.i FROM t LEFT JOIN u ON t.i = u.i WHERE "
 )
 def test_an_or_over_a_join_gets_what_all_its_sides_say_of_a_key(condition: str, added: str | None) -> None:
     text = f"{JOINED}t.i > 0 AND ({condition})"
-    edits = [one.edit for one in rewrites.implied_keys(query(text), {**TABLES, "d.u": U})]
+    edits = [item.edit for item in rewrites.implied_keys(query(text), {**TABLES, "d.u": U})]
     assert sql.edited(text, edits) == (f"{JOINED}t.i > 0 AND (({condition}) AND ({added}))" if added else text)

@@ -19,10 +19,10 @@ BY_A_RUN = ("NOT_SORTED", "NO_BLOOM_FILTER", "SKEWED_KEY")
 
 def advised(text: str, within_bytes: int | None = None) -> Analysis:
     hive = Recorded(KEPT)
-    found = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
-    assert found
+    analysis = analyze(hive, Statement(name="q", text=text, database="shop"), prove_within_bytes=within_bytes)
+    assert analysis
     assert within_bytes or not hive.ran
-    return found
+    return analysis
 
 
 @pytest.mark.parametrize(("rule", "text"), [*BAD.items(), *MORE_BAD.items()])
@@ -43,7 +43,7 @@ def test_a_good_query_gets_none(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("rule", "within_bytes", "said"),
+    ("rule", "within_bytes", "text"),
     [
         ("HIDDEN_FILTER", 1 << 30, "proved on all of its data: 30.0 times less work, results equal"),
         ("NEWEST_BY_SUBQUERY", 1 << 20, "proved on 6 of 30 partitions of shop.events: 12.0 times less work"),
@@ -53,8 +53,8 @@ def test_a_good_query_gets_none(text: str) -> None:
         ("CROSS_PRODUCT", 1 << 30, "gain: none proved: the remedy may change the result"),
     ],
 )
-def test_a_proof_is_read_from_hives_log(rule: str, within_bytes: int, said: str) -> None:
-    assert any(said in line for line, _ in reports.lines(advised(BAD[rule], within_bytes)))
+def test_a_proof_is_read_from_hives_log(rule: str, within_bytes: int, text: str) -> None:
+    assert any(text in line for line, _ in reports.lines(advised(BAD[rule], within_bytes)))
 
 
 def test_a_change_that_reads_more_is_reported() -> None:
@@ -62,32 +62,35 @@ def test_a_change_that_reads_more_is_reported() -> None:
 
 
 def test_a_script_gets_a_note_once() -> None:
-    one = replace(advised(GOOD[0]), notes=("first", "second"))
-    again = replace(one, statement=replace(one.statement, name="q2"), notes=(*one.notes, "another"))
-    said = [line for line, _ in reports.lines(one, again)]
-    assert [line for line in said if "  note: " in line] == [f"  note: {note}" for note in again.notes]
-    assert said[-1].startswith("  as noted for q: ")
+    analysis = replace(advised(GOOD[0]), notes=("first", "second"))
+    again = replace(analysis, statement=replace(analysis.statement, name="q2"), notes=(*analysis.notes, "another"))
+    output = [line for line, _ in reports.lines(analysis, again)]
+    assert [line for line in output if "  note: " in line] == [f"  note: {note}" for note in again.notes]
+    assert output[-1].startswith("  as noted for q: ")
 
 
 def test_counts_of_a_key_without_a_finding_are_reported() -> None:
     (count,) = (key for key in KEPT if key.startswith("SELECT max(n)") and "GROUP BY `user_id`" in key)
     milder = Recorded({**KEPT, count: {**KEPT[count], "rows": [[900, 300_000, 5000]]}})
-    said = recorded.printed(milder, BAD["SKEWED_KEY"], "shop", 1 << 30)
-    assert "user_id has 5000 values, and the most frequent has 900 of 300,000 rows" in said
-    assert "SKEWED_KEY" not in said
+    output = recorded.printed(milder, BAD["SKEWED_KEY"], "shop", 1 << 30)
+    assert "user_id has 5000 values, and the most frequent has 900 of 300,000 rows" in output
+    assert "SKEWED_KEY" not in output
 
 
 def test_a_query_with_totals_gets_its_finding_without_a_rewrite() -> None:
     hive, text = Recorded(KEPT), BAD["HIDDEN_FILTER"]
     plain, totals = (
-        reading.queries_of(Statement(name="q", text=one, database="shop"))[0]
-        for one in (text, f"{text} GROUP BY id, code, amount WITH ROLLUP")
+        reading.queries_of(Statement(name="q", text=form, database="shop"))[0]
+        for form in (text, f"{text} GROUP BY id, code, amount WITH ROLLUP")
     )
     seen = examine.build_context(hive, plain)
-    found = [
+    ranked_problems = [
         finding.problem for query in (plain, totals) for finding in examine.findings(hive, replace(seen, query=query))
     ]
-    assert [(one.rule, bool(one.statements)) for one in found] == [("HIDDEN_FILTER", True), ("HIDDEN_FILTER", False)]
+    assert [(form.rule, bool(form.statements)) for form in ranked_problems] == [
+        ("HIDDEN_FILTER", True),
+        ("HIDDEN_FILTER", False),
+    ]
 
 
 @pytest.mark.parametrize("rule", ["HIDDEN_FILTER", "OR_OVER_PARTITIONS", "NOT_SORTED"])
@@ -98,8 +101,11 @@ def test_old_indexes_are_advised_only_if_all_conditions_are_safe(rule: str, kind
     tables = {name: replace(t, before_4=True, columns={**t.columns, "v": kind}) for name, t in seen.tables.items()}
     on = replace(seen, tables=tables, plan=replace(seen.plan, conditions=("(v < 9)",)))
     off = replace(on, uses_indexes=False)
-    assert any(one.settings for one in (*rules.findings(off), *lookups.unused_indexes(off))) == (kind == "int")
-    assert ["indexes_lose_rows" in " ".join(facts.plan_notes(one)) for one in (on, off)] == [kind == "double", False]
+    assert any(problem.settings for problem in (*rules.findings(off), *lookups.unused_indexes(off))) == (kind == "int")
+    assert ["indexes_lose_rows" in " ".join(facts.plan_notes(problem)) for problem in (on, off)] == [
+        kind == "double",
+        False,
+    ]
 
 
 def test_a_table_of_unknown_size_does_not_count_as_empty(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -67,7 +67,7 @@ NO_FINDING = (
     # Hive expects ten times too many rows of this join.
     "SELECT max(a.code) FROM ev a JOIN acidp b ON a.id = b.id WHERE a.dt > '2026-01-01' AND b.dt > '2026-01-01'",
 )
-TOLD = {**SCRIPTS, **PARTITIONS, **CAUSES}
+EXPECTED = {**SCRIPTS, **PARTITIONS, **CAUSES}
 UNSURE = "SELECT own(code) FROM ev WHERE id + 1 = 7"
 NOT_MADE = "CREATE TEMPORARY TABLE t (i int); SELECT max(i) FROM t"
 
@@ -77,30 +77,30 @@ def kept() -> Recorded:
 
 
 def advised(text: str, hive: Recorded, within_bytes: int | None = None, database: str = "told") -> Analysis:
-    found = analyze(hive, script.statements(text, database=database, name="q")[-1], prove_within_bytes=within_bytes)
-    assert found
-    return found
+    analysis = analyze(hive, script.statements(text, database=database, name="q")[-1], prove_within_bytes=within_bytes)
+    assert analysis
+    return analysis
 
 
-def said(text: str) -> str:
+def advice_text(text: str) -> str:
     return "\n".join(line for line, _ in reports.lines(advised(text, kept())))
 
 
-@pytest.mark.parametrize("text", TOLD)
+@pytest.mark.parametrize("text", EXPECTED)
 def test_a_statement_gets_its_cause(text: str) -> None:
-    assert TOLD[text] in said(text)
+    assert EXPECTED[text] in advice_text(text)
 
 
 @pytest.mark.parametrize("text", PARTITIONS)
 def test_no_useless_condition_is_suggested(text: str) -> None:
-    assert "ALL_PARTITIONS" in said(text)
-    assert "If it needs only some" not in said(text)
+    assert "ALL_PARTITIONS" in advice_text(text)
+    assert "If it needs only some" not in advice_text(text)
 
 
 @pytest.mark.parametrize("text", NO_FINDING)
 def test_what_only_looks_slow_gets_no_finding(text: str) -> None:
     assert not advised(text, kept()).suggestions
-    assert "DISTINCT aggregates" not in said(text)
+    assert "DISTINCT aggregates" not in advice_text(text)
 
 
 @pytest.mark.parametrize("text", GOOD)
@@ -127,22 +127,22 @@ def test_a_table_that_the_script_makes_is_not_just_called_missing() -> None:
 
 def test_a_variable_gets_its_value_from_the_option_or_names_it() -> None:
     text = "USE ${db}; SET hivevar:t=t_${hiveconf:day};\n!echo it's\nSELECT ${env:N} FROM ${t}"
-    (one,) = script.statements(text, database="d", name="f", variables={"db": "Shop", "day": "7", "N": "1"})
-    assert (one.name, one.database, one.text) == ("f:3", "shop", "SELECT 1 FROM t_7")
+    (statement,) = script.statements(text, database="d", name="f", variables={"db": "Shop", "day": "7", "N": "1"})
+    assert (statement.name, statement.database, statement.text) == ("f:3", "shop", "SELECT 1 FROM t_7")
     with pytest.raises(UsageError, match="--hivevar db=VALUE --hivevar N=VALUE --hivevar day=VALUE"):
         advised(text, kept())
 
 
 def test_partitions_whose_files_alone_were_counted_have_no_statistics() -> None:
     after_noscan = table(30, format="text", size_bytes=25_000, rows=0)
-    assert [one.rule for one in problems(after_noscan)] == ["NO_STATISTICS"]
+    assert [problem.rule for problem in problems(after_noscan)] == ["NO_STATISTICS"]
     assert seen(after_noscan).rows[0]["rows"] is None
     assert not problems(table(30, size_bytes=49, rows=0))
     assert not problems(table(30, size_bytes=MIB, rows=0, transactional=True))
 
 
 @pytest.mark.parametrize(
-    ("one", "told"),
+    ("subject", "text"),
     [
         (replace(table(0), external=True), "MSCK REPAIR"),
         (table(format="sequence"), "SequenceFile"),
@@ -150,5 +150,5 @@ def test_partitions_whose_files_alone_were_counted_have_no_statistics() -> None:
         (replace(table(files=800, size_bytes=200_000 * MIB), keys={}), "no partitions"),
     ],
 )
-def test_a_costly_layout_is_named(one: Table, told: str) -> None:
-    assert told in notes(one)
+def test_a_costly_layout_is_named(subject: Table, text: str) -> None:
+    assert text in notes(subject)

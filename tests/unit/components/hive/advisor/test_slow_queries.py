@@ -16,7 +16,7 @@ FILE = DATA / "slow-queries-4.0.1.json.gz"
 BY_USER = "SELECT o.order_id, c.total FROM dd o {} JOIN cc c ON o.user_id = c.user_id AND "
 IN_ON = "keeps all rows of"
 NULL_KEYS = "SELECT a.id, a.col1, b.col2 FROM a LEFT JOIN b ON a.uid = b.id"
-TOLD = {
+EXPECTED = {
     # http://hk.javashuo.com/article/p-ncdsehws-ve.html
     BY_USER.format("LEFT") + "o.dt = '20140212' AND c.dt = '20140211'": f"a LEFT JOIN {IN_ON} o",
     BY_USER.format("RIGHT") + "o.dt = '20140212' AND c.dt = '20140211'": f"a RIGHT JOIN {IN_ON} c",
@@ -42,27 +42,27 @@ GOOD = (
 )
 
 
-def said(text: str, within_bytes: int | None = None) -> str:
+def advice_text(text: str, within_bytes: int | None = None) -> str:
     hive = Recorded(load(FILE))
     return printed(hive, text, within_bytes=within_bytes)
 
 
-def last_counted(one: Table, files: int, size_bytes: int) -> Table:
-    return replace(one, parts=(*one.parts[:-1], replace(one.parts[-1], on_disk=(files, size_bytes))))
+def last_counted(subject: Table, files: int, size_bytes: int) -> Table:
+    return replace(subject, parts=(*subject.parts[:-1], replace(subject.parts[-1], on_disk=(files, size_bytes))))
 
 
-@pytest.mark.parametrize("text", TOLD)
+@pytest.mark.parametrize("text", EXPECTED)
 def test_a_slow_query_gets_its_cause(text: str) -> None:
-    assert TOLD[text] in said(text)
+    assert EXPECTED[text] in advice_text(text)
 
 
 def test_a_run_finds_the_null_keys() -> None:
-    assert "SKEWED_KEY told.a: 80%" in said(NULL_KEYS, 1 << 30)
+    assert "SKEWED_KEY told.a: 80%" in advice_text(NULL_KEYS, 1 << 30)
 
 
 @pytest.mark.parametrize("text", GOOD)
 def test_a_good_query_of_the_same_shape_gets_no_advice(text: str) -> None:
-    assert not [one for one in (IN_ON, "gain:", "NOSCAN") if one in said(text)]
+    assert not [item for item in (IN_ON, "gain:", "NOSCAN") if item in advice_text(text)]
 
 
 def test_partitions_added_over_existing_files_are_not_treated_as_empty() -> None:
@@ -79,7 +79,7 @@ def test_thousands_of_tiny_partitions_are_named() -> None:
 def test_a_table_that_hive_never_compacts_is_named() -> None:
     # https://github.com/qubole/spark-acid/issues/42
     streamed = table(files=14, size_bytes=9000, transactional=True)
-    assert [one.rule for one in seen(streamed).problems] == ["NOT_COMPACTED"]
+    assert [problem.rule for problem in seen(streamed).problems] == ["NOT_COMPACTED"]
     assert not notes(streamed)
     assert "no_auto_compaction" in notes(replace(streamed, auto_compaction=False))
 

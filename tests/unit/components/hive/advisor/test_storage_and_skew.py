@@ -22,7 +22,7 @@ from tests.support.hive.tables import notes, table
 
 FILE = DATA / "room-and-keys-4.0.1.json.gz"
 TEXT_KEY = "SELECT t1.id, t2.sname, t3.uname FROM t1 LEFT JOIN t2 ON t1.sid = t2.sid LEFT JOIN t3 ON t1.uid = t3.uid"
-TOLD = {
+EXPECTED = {
     # http://ddrv.cn/a/246884
     TEXT_KEY: "join_as_doubles",
     # https://bigpicture.pl/blog/2015/06/hive-partition-filtering/ (Hive 4 no longer has this trouble)
@@ -63,31 +63,31 @@ def hive() -> Recorded:
     return Recorded(load(FILE))
 
 
-def said(text: str, within_bytes: int | None = None) -> str:
+def advice_text(text: str, within_bytes: int | None = None) -> str:
     *_, statement = statements(text, database="told", name="q", variables={})
-    found = analyze(hive(), statement, prove_within_bytes=within_bytes)
-    assert found
-    assert not found.not_proved
-    return "\n".join(line for line, _ in reports.lines(found))
+    analysis = analyze(hive(), statement, prove_within_bytes=within_bytes)
+    assert analysis
+    assert not analysis.not_proved
+    return "\n".join(line for line, _ in reports.lines(analysis))
 
 
 def stored(name: str) -> Table:
     return hive().table(f"told.{name}", ("all",))
 
 
-@pytest.mark.parametrize("text", TOLD)
+@pytest.mark.parametrize("text", EXPECTED)
 def test_a_query_gets_its_cause(text: str) -> None:
-    assert TOLD[text] in said(text)
+    assert EXPECTED[text] in advice_text(text)
 
 
 @pytest.mark.parametrize("text", PROVED)
 def test_a_frequent_key_is_counted_as_the_join_sees_it(text: str) -> None:
-    assert PROVED[text] in said(text, 1 << 30)
+    assert PROVED[text] in advice_text(text, 1 << 30)
 
 
 @pytest.mark.parametrize("text", NOT_SKEWED)
 def test_rows_that_may_not_reach_the_shuffle_are_not_skew(text: str) -> None:
-    assert "SKEWED_KEY" not in said(text, 1 << 30)
+    assert "SKEWED_KEY" not in advice_text(text, 1 << 30)
 
 
 @pytest.mark.parametrize("name", TABLES)

@@ -36,16 +36,16 @@ def shuffled(text: str) -> QueryContext:
 
 
 @pytest.mark.parametrize(
-    ("values", "said"),
+    ("values", "text"),
     [
         (("9", "11", "0", NULL_PARTITION), "from p=0 to p=11"),
         (("10%3A00",), "have them: p=10:00,"),
         (("a%0D",), "have them: p=a%0D,"),
     ],
 )
-def test_partitions_are_shown_as_a_condition_needs_them(values: tuple[str, ...], said: str) -> None:
-    table = replace(TABLE, partitions=tuple(f"p={one}" for one in values))
-    assert said in partitions.why_none(table, [Scan(table="d.r", column_statistics=None, pruned_late=False)])
+def test_partitions_are_shown_as_a_condition_needs_them(values: tuple[str, ...], text: str) -> None:
+    table = replace(TABLE, partitions=tuple(f"p={value}" for value in values))
+    assert text in partitions.why_none(table, [Scan(table="d.r", column_statistics=None, pruned_late=False)])
     assert partitions.why_none(table, []).startswith("[no_rows_needed]")
 
 
@@ -82,7 +82,7 @@ def test_a_count_of_no_rows_rules_nothing_out() -> None:
 def test_a_range_of_timestamps_has_no_sure_unit() -> None:
     seen = shuffled("SELECT count(*) OVER (ORDER BY id RANGE 60 PRECEDING) FROM r")
     timed = replace(seen, tables={"d.r": replace(TABLE, columns={"id": "timestamp"})})
-    assert ["unix_timestamp" in " ".join(map(str, results.notes(one))) for one in (timed, seen)] == [True, False]
+    assert ["unix_timestamp" in " ".join(map(str, results.notes(item))) for item in (timed, seen)] == [True, False]
 
 
 @pytest.mark.parametrize(("order", "words"), [("p DESC", "p >="), ("r.p, id", "p <="), ("id, p", None), ("s.p", None)])

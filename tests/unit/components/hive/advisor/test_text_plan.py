@@ -11,9 +11,9 @@ from tests.support.hive.recorded import Recorded, printed
 from tests.support.hive.text_plans import FILE, NEED_THE_OPTIMIZER, QUERIES
 
 
-@pytest.mark.parametrize(("text", "words", "is_said"), QUERIES)
-def test_the_notes_are_those_of_the_plan_that_runs(text: str, words: str, is_said: bool) -> None:
-    assert (words in printed(Recorded(recorded.load(FILE)), text, "shop")) is is_said
+@pytest.mark.parametrize(("text", "words", "is_expected"), QUERIES)
+def test_the_notes_are_those_of_the_plan_that_runs(text: str, words: str, is_expected: bool) -> None:
+    assert (words in printed(Recorded(recorded.load(FILE)), text, "shop")) is is_expected
 
 
 @pytest.mark.parametrize("text", NEED_THE_OPTIMIZER)

@@ -6,7 +6,7 @@ import pytest
 
 from bdops.components.hive.log_lines import LOG_RULES
 from bdops.render.logs import log_report
-from tests.support.hive.timelines import told
+from tests.support.hive.timelines import describe_timeline
 
 TABLE = """
         VERTICES      MODE        STATUS  TOTAL  COMPLETED  RUNNING  PENDING  FAILED  KILLED
@@ -36,33 +36,36 @@ def lasting(progress: str, until: str = "10:20:00", thread: str = "") -> list[st
     ],
 )
 def test_a_long_wait_is_named_and_a_short_one_is_not(progress: str, words: str) -> None:
-    assert words in told(lasting(progress))
-    assert told(lasting(progress, "10:00:30")) == ""
+    assert words in describe_timeline(lasting(progress))
+    assert describe_timeline(lasting(progress, "10:00:30")) == ""
 
 
 @pytest.mark.parametrize("progress", ["Map 1: 30(+40)/80", "Map 1: 80/80", "Stage-1 map = 100%,  reduce = 0%"])
 def test_spread_or_finished_work_is_not_a_wait(progress: str) -> None:
-    assert told(lasting(progress)) == ""
+    assert describe_timeline(lasting(progress)) == ""
 
 
 def test_one_reducer_is_not_mistaken_for_a_frequent_key() -> None:
     job = "Hadoop job information for Stage-1: number of mappers: 9; number of reducers: 1"
-    assert "only 1 reducer" in told([job, *lasting("Stage-1 map = 100%,  reduce = 99%")])
+    assert "only 1 reducer" in describe_timeline([job, *lasting("Stage-1 map = 100%,  reduce = 99%")])
 
 
 def test_the_time_between_two_statements_is_nobodys() -> None:
     first, second = lasting("Map 1: 0/80")
-    assert told([first, "INFO  : Compiling command(queryId=a): SELECT 1", second]) == ""
-    assert told([f"[Thread-7] {first}", f"[Thread-8] {second}"]) == ""
+    assert describe_timeline([first, "INFO  : Compiling command(queryId=a): SELECT 1", second]) == ""
+    assert describe_timeline([f"[Thread-7] {first}", f"[Thread-8] {second}"]) == ""
 
 
 def test_lines_without_times_are_counted() -> None:
-    assert "none ran" in told(["INFO  : Map 1: 0/80"] * 30)
+    assert "none ran" in describe_timeline(["INFO  : Map 1: 0/80"] * 30)
 
 
 def test_the_table_of_a_terminal_is_read() -> None:
-    assert told(TABLE.format("3600.12").splitlines()) == "after 1 h, Reducer 2 waited for the last of its 1,009 tasks"
-    assert told(TABLE.format("12.50").splitlines()) == ""
+    assert (
+        describe_timeline(TABLE.format("3600.12").splitlines())
+        == "after 1 h, Reducer 2 waited for the last of its 1,009 tasks"
+    )
+    assert describe_timeline(TABLE.format("12.50").splitlines()) == ""
 
 
 @pytest.mark.parametrize(

@@ -11,5 +11,5 @@ from tests.support.hive.warehouse_sql import CASES, FILE
 
 @pytest.mark.parametrize(("text", "words"), CASES.items())
 def test_the_notes_are_true_of_this_query(text: str, words: tuple[str, str]) -> None:
-    said = printed(Recorded(recorded.load(FILE)), text, "shop")
-    assert (words[0] in said, words[1] in said) == (True, False), said
+    output = printed(Recorded(recorded.load(FILE)), text, "shop")
+    assert (words[0] in output, words[1] in output) == (True, False), output

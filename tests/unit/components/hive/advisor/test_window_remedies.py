@@ -21,6 +21,6 @@ from bdops.components.hive.advisor.one_task import _instead
     ],
 )
 def test_totals_by_day_are_advised_only_where_they_add_up(window: str, words: str) -> None:
-    found = parse_one(f"SELECT {window} FROM t", read="hive").find(exp.Window)
-    assert found
-    assert words in _instead(found)
+    window_node = parse_one(f"SELECT {window} FROM t", read="hive").find(exp.Window)
+    assert window_node
+    assert words in _instead(window_node)

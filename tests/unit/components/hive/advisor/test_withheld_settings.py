@@ -13,7 +13,7 @@ FORMAT = "SET hive.input.format=org.apache.hadoop.hive.ql.io.HiveInputFormat;"
 
 def notes(script: str) -> list[str]:
     advices = [Analysis(statement=statement) for statement in statements(script, database="shop", name="q")]
-    return [" ".join(one.notes) for one in note_withheld_settings(advices)]
+    return [" ".join(item.notes) for item in note_withheld_settings(advices)]
 
 
 def test_each_is_named_once_where_it_first_holds() -> None:

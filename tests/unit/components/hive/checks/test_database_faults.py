@@ -18,7 +18,7 @@ from tests.support.hive.states import HEALTHY, result
 
 def sights(text: str) -> dict[str, Reading]:
     """Of two metastores: a letter for each database, and the newest transaction."""
-    return {name: (frozenset(one[:-1]), int(one[-1])) for name, one in zip("AB", text.split(), strict=True)}
+    return {name: (frozenset(item[:-1]), int(item[-1])) for name, item in zip("AB", text.split(), strict=True)}
 
 
 @pytest.mark.parametrize(
@@ -26,7 +26,7 @@ def sights(text: str) -> dict[str, Reading]:
     [("a1 ab2", "ab3 ab4", ""), ("ab1 a1", "a1 a1", ""), ("a5 a1", "a6 a2", "B"), ("a1 ab1", "a1 ab1", "A")],
 )
 def test_work_between_the_questions_sets_no_metastore_apart(first: str, later: str, behind: str) -> None:
-    assert "".join(one.name for one in disagreements(sights(first), sights(later))) == behind
+    assert "".join(item.name for item in disagreements(sights(first), sights(later))) == behind
 
 
 @pytest.mark.parametrize(
@@ -41,8 +41,8 @@ def test_ids_that_are_far_ahead_matter_only_for_transactions(table: str, taken: 
 @pytest.mark.parametrize(("own", "severity"), [(2, Severity.OK), (20, Severity.WARNING)])
 def test_a_replica_that_only_others_read_is_not_a_fault(own: int, severity: Severity) -> None:
     load = DatabaseLoad(in_use=True, read_only=True, own_sessions=own, clients={"reports from 10.9.9.9": 30})
-    found = result(replace(HEALTHY, database_load=load), "HIVE_DATABASE")
-    assert (found.severity, "read-only" in found.summary) == (severity, True)
+    check_result = result(replace(HEALTHY, database_load=load), "HIVE_DATABASE")
+    assert (check_result.severity, "read-only" in check_result.summary) == (severity, True)
 
 
 @pytest.mark.parametrize(("members", "used"), [(0, False), (3, None)])
@@ -53,8 +53,8 @@ def test_an_idle_member_of_a_galera_cluster_does_not_show_who_uses_it(members: i
 def test_a_missing_right_is_known_in_a_metastore_that_runs() -> None:
     line = "2026-12-31T05:00:00,000 ERROR [pool-1] retry.SqlRetryHandler: permission denied for sequence TXNS_seq"
     log = LogTail(server="one", system="hive", lines=(line,) * 3)
-    (said,) = running_server_evidence(log, LOG_RULES, is_blamed=False, serves=True, others_run=True)
-    assert "permission denied for sequence" in said.line
+    (evidence,) = running_server_evidence(log, LOG_RULES, is_blamed=False, serves=True, others_run=True)
+    assert "permission denied for sequence" in evidence.line
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def test_a_missing_right_is_known_in_a_metastore_that_runs() -> None:
 )
 def test_another_spelling_is_the_same_setting(key: str, values: str, differ: bool) -> None:
     pairs = zip(HEALTHY.servers or (), values.split(), strict=True)
-    state = replace(HEALTHY, servers=tuple(replace(one, conf={key: value}) for one, value in pairs))
+    state = replace(HEALTHY, servers=tuple(replace(name, conf={key: value}) for name, value in pairs))
     assert bool(result(state, "HIVE_SERVERS_DIFFER").objects) == differ
 
 

@@ -17,11 +17,11 @@ HIVE_4 = {cluster.CLEANER: "true", cluster.INITIATOR: "true"}
 
 def silent_for(minutes: int | None, conf: dict[str, str]) -> HiveState:
     heard_at = None if minutes is None else HEALTHY.taken_at - timedelta(minutes=minutes)
-    one = Transaction(id=7, started_at=HEALTHY.taken_at - timedelta(hours=3), heard_at=heard_at)
+    transaction = Transaction(id=7, started_at=HEALTHY.taken_at - timedelta(hours=3), heard_at=heard_at)
     return replace(
         HEALTHY,
         servers=tuple(replace(server, conf=conf) for server in HEALTHY.servers or ()),
-        transactions=Transactions(newest_id=9, open=1, oldest=(one,)),
+        transactions=Transactions(newest_id=9, open=1, oldest=(transaction,)),
         locks=tuple(Lock(id=1, table=f"shop.{name}", only_reads=name != "b", transaction=7) for name in "abc"),
     )
 
@@ -30,8 +30,8 @@ def silent_for(minutes: int | None, conf: dict[str, str]) -> HiveState:
     ("minutes", "timeout", "tables"), [(None, "", []), (2, "", []), (20, "3600", []), (20, "300s", ["shop.b"])]
 )
 def test_a_lock_goes_by_the_heartbeat_of_its_transaction(minutes: int | None, timeout: str, tables: list[str]) -> None:
-    found = result(silent_for(minutes, {cluster.TXN_TIMEOUT: timeout}), "HIVE_LOCKS")
-    assert [one.object for one in found.objects] == tables
+    check_result = result(silent_for(minutes, {cluster.TXN_TIMEOUT: timeout}), "HIVE_LOCKS")
+    assert [finding.object for finding in check_result.objects] == tables
 
 
 @pytest.mark.parametrize(
@@ -51,8 +51,8 @@ def test_a_setting_is_blamed_only_if_all_metastores_report_it_off(conf: dict[str
 
 def compacting(state: HiveState, transaction: int | None, minutes: int = 60) -> HiveState:
     began = state.taken_at - timedelta(minutes=minutes)
-    one = Compaction(table="shop.b", state="working", started_at=began, worker="pod-61", transaction=transaction)
-    return replace(state, compactions=(one,))
+    compaction = Compaction(table="shop.b", state="working", started_at=began, worker="pod-61", transaction=transaction)
+    return replace(state, compactions=(compaction,))
 
 
 @pytest.mark.parametrize(

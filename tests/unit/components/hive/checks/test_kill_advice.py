@@ -11,7 +11,7 @@ from bdops.components.hive.checks.acid import diagnose_transaction
 from bdops.components.hive.checks.compactions import diagnose_cleaner
 from bdops.components.hive.facts import cluster
 from bdops.components.hive.state import Compaction, Disagreement, IdCounter, Lock, Query
-from tests.support.hive.states import HEALTHY, M1, M2, NOW, OLD, S3, S4, advice_ids, changed, found, result
+from tests.support.hive.states import HEALTHY, M1, M2, NOW, OLD, S3, S4, advice_ids, changed, problem_severities, result
 
 EARLIER = NOW - timedelta(hours=2)
 UNCLEANED = Compaction(table="a.b", state="ready for cleaning", uncleaned_since=EARLIER)
@@ -94,8 +94,8 @@ def test_a_writer_is_not_mistaken_for_a_compaction_that_began_with_it() -> None:
 
 
 def test_with_an_election_each_metastore_needs_the_initiator() -> None:
-    chores = dict.fromkeys((cluster.INITIATOR, cluster.CLEANER), "true")
-    elected = changed(HEALTHY, M1, M2, settings={cluster.ELECTION: "lock", **chores})
-    assert found(elected) == {}
-    for chore in chores:
-        assert found(changed(elected, M2, settings={chore: "false"})) == {"COMPACTOR": "warning"}
+    housekeeping = dict.fromkeys((cluster.INITIATOR, cluster.CLEANER), "true")
+    elected = changed(HEALTHY, M1, M2, settings={cluster.ELECTION: "lock", **housekeeping})
+    assert problem_severities(elected) == {}
+    for setting in housekeeping:
+        assert problem_severities(changed(elected, M2, settings={setting: "false"})) == {"COMPACTOR": "warning"}

@@ -25,13 +25,13 @@ def test_a_time_in_any_spelling(text: str, seconds: float | None) -> None:
 
 def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
     state = changed(HEALTHY, S3, S4, queries=None, sessions=None)
-    said = " ".join(restart.consequences(state, [M1, S3], "restart", 60))
-    assert ("waits for long DDL" in said, "are cut" in said) == (False, False)
+    output = " ".join(restart.consequences(state, [M1, S3], "restart", 60))
+    assert ("waits for long DDL" in output, "are cut" in output) == (False, False)
     assert "cannot wait for DDL" in gate_facts(state).notes[M1]
 
 
 @pytest.mark.parametrize(
-    ("version", "manager", "is_told"),
+    ("version", "manager", "is_reported"),
     [
         ("2.3.10", "DbTxnManager", True),
         ("2.3.10", "", True),
@@ -40,10 +40,12 @@ def test_a_plan_promises_nothing_that_needs_the_lists_of_hive_4() -> None:
         (None, "", True),
     ],
 )
-def test_a_plan_warns_that_hive_2_sessions_keep_a_dead_connection(version: str, manager: str, is_told: bool) -> None:
+def test_a_plan_warns_that_hive_2_sessions_keep_a_dead_connection(
+    version: str, manager: str, is_reported: bool
+) -> None:
     state = changed(HEALTHY, S3, S4, version=version, conf={cluster.TXN_MANAGER: manager} if manager else {})
-    said = [" ".join(restart.consequences(state, [one], "restart", 60)) for one in (M1, S3)]
-    assert ["`SELECT 1`" in one for one in said] == [is_told, False]
+    output = [" ".join(restart.consequences(state, [name], "restart", 60)) for name in (M1, S3)]
+    assert ["`SELECT 1`" in name for name in output] == [is_reported, False]
 
 
 def test_an_initiator_that_fails_on_a_table() -> None:

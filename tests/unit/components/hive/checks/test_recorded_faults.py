@@ -104,14 +104,14 @@ def test_why_leads_from_a_waiting_statement_to_the_holder_of_the_lock() -> None:
     assert [(cause.code, cause.objects) for cause in late.because] == [("HIVE_LOCKS", ("ck.l",))]
 
 
-@pytest.mark.parametrize(("stage", "is_told"), [("compiled", True), ("executing", False)])
-def test_a_wait_in_zookeeper_is_reported_before_it_is_an_alarm(stage: Any, is_told: bool) -> None:
+@pytest.mark.parametrize(("stage", "is_reported"), [("compiled", True), ("executing", False)])
+def test_a_wait_in_zookeeper_is_reported_before_it_is_an_alarm(stage: Any, is_reported: bool) -> None:
     lock = ZooKeeperLock(znode="/z/db/sales/LOCK-EXCLUSIVE-0", table="db.sales", acquired_at=NOW - timedelta(minutes=1))
     query = Query(id="q", state="RUNNING", stage=stage, sql="SELECT * FROM db.sales", elapsed_s=20)
     state = replace(changed(HEALTHY, S4, queries=(query,)), zookeeper_locks=(lock,))
-    found = result(state, "HIVE_LOCKS")
-    assert (found.severity, "hive.locks.old_in_zookeeper" in found.causes) == (Severity.OK, is_told)
-    assert (lists.queries(state).tables[0].rows[0]["stage"] == waits.MAYBE_FOR_A_LOCK) is is_told
+    check_result = result(state, "HIVE_LOCKS")
+    assert (check_result.severity, "hive.locks.old_in_zookeeper" in check_result.causes) == (Severity.OK, is_reported)
+    assert (lists.queries(state).tables[0].rows[0]["stage"] == waits.MAYBE_FOR_A_LOCK) is is_reported
 
 
 def test_a_running_statement_is_not_mistaken_for_the_waiter_of_its_user() -> None:
@@ -124,7 +124,7 @@ def test_statements_behind_a_lock_are_not_sent_to_yarn_or_to_more_threads() -> N
     queries = tuple(
         Query(id=f"q{n}", state="RUNNING", stage="compiled", sql="SELECT 1", elapsed_s=120) for n in range(12)
     )
-    locks = tuple(Lock(id=n, table="db.t", waits=True, query=one.id) for n, one in enumerate(queries))
+    locks = tuple(Lock(id=n, table="db.t", waits=True, query=item.id) for n, item in enumerate(queries))
     state = replace(changed(measured(waiting_for_a_thread=1), S4, queries=queries), locks=locks)
     causes = result(state, "HIVE_QUERY_AGE").causes
     assert not {"hive.query.many_slow", "hive.query.waits_for_thread"} & {*causes}
@@ -173,9 +173,9 @@ def last_server(state: HiveState) -> Server:
 
 def test_a_cleaner_that_goes_by_write_ids_blames_no_other_transaction() -> None:
     state = changed(HEALTHY, M1, M2, settings={cluster.BY_WRITE_IDS: "true"})
-    one = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=NOW, cleaned_after=10**6)
-    assert advice_ids(diagnose_cleaner(HEALTHY, one))[0] == "hive.cleaner.older_transaction"
-    assert advice_ids(diagnose_cleaner(state, one)) == ["hive.cleaner.table_not_locked"]
+    compaction = Compaction(table="a.t", state="ready for cleaning", uncleaned_since=NOW, cleaned_after=10**6)
+    assert advice_ids(diagnose_cleaner(HEALTHY, compaction))[0] == "hive.cleaner.older_transaction"
+    assert advice_ids(diagnose_cleaner(state, compaction)) == ["hive.cleaner.table_not_locked"]
 
 
 @pytest.mark.parametrize(

@@ -115,7 +115,9 @@ def test_a_shared_alias_gives_its_rows_to_no_table(alias: str, rows: list[int]) 
     text = f"SELECT id FROM t a UNION ALL SELECT id FROM u {alias}"
     (query,) = reading.queries_of(Statement(name="q", text=text, database="d"))
     size = "Num rows: 7 Data size: 70 Basic stats: COMPLETE Column stats: NONE"
-    stages = {"Stage-1": {"Map Reduce": [{"TableScan": {"alias:": one, "Statistics:": size}} for one in ("a", alias)]}}
+    stages = {
+        "Stage-1": {"Map Reduce": [{"TableScan": {"alias:": form, "Statistics:": size}} for form in ("a", alias)]}
+    }
     plan = old_plan.completed(stages, query, {"d.t": TABLE, "d.u": replace(TABLE, name="u")})
     assert [(scan.table, scan.rows) for scan in plan.scans] == list(zip(("d.t", "d.u"), rows, strict=True))
 

@@ -16,7 +16,7 @@ from bdops.components.hive.settings import Database
 from bdops.components.hive.snapshots.metastore_process import site_xml
 from bdops.components.hive.state import DatabaseState, Discovery, SiteFile
 from bdops.core.gate import evaluate
-from tests.support.hive.states import GONE, HEALTHY, M1, M2, S3, S4, changed, found
+from tests.support.hive.states import GONE, HEALTHY, M1, M2, S3, S4, changed, problem_severities
 
 FILE = SiteFile(name=M2, path="/etc/hive/conf/hive-site.xml")
 WRONG = 'FATAL:  password authentication failed for user "hive"'
@@ -42,7 +42,7 @@ def test_only_a_plain_login_is_compared(values: dict[str, str], login: str | Non
 
 def test_only_a_real_include_ends_the_comparison() -> None:
     text, include = site_xml({USER: "hms"}), '<xi:include xmlns:xi="http://www.w3.org/2001/XInclude" href="a"/>'
-    texts = (text.replace("<configuration>", f"<configuration>{one}") for one in (include, f"<!-- {include} -->"))
+    texts = (text.replace("<configuration>", f"<configuration>{form}") for form in (include, f"<!-- {include} -->"))
     assert [parse_site_file(FILE, text, Database(), None).login for text in texts] == [None, "other user"]
 
 
@@ -71,7 +71,7 @@ def test_a_final_value_wins_over_a_later_one() -> None:
 def test_the_url_is_compared_with_the_inventory(url: str, verdict: str, noted: bool) -> None:
     file = parse_site_file(FILE, site_xml({URL: url}), Database(address="db"), None, {"node1": "db"})
     facts = gate_facts(replace(HEALTHY, site_files=(file, replace(file, name=S4))))
-    assert [evaluate(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
+    assert [evaluate(facts, {name}).verdict.value for name in (M2, S4)] == [verdict, "ok"]
     assert ("ConnectionURL" in facts.notes[M2], "secret" in repr(file)) == (noted, False)
 
 
@@ -115,28 +115,31 @@ def test_what_only_java_can_parse_is_not_called_broken(text: str, broken: bool) 
 def test_a_login_of_bdops_that_fails_may_be_that_of_the_metastore(error: str, login: Any, verdict: str) -> None:
     database = DatabaseState(where="db", failure="ours", error=error)
     facts = gate_facts(replace(HEALTHY, database=database, site_files=(replace(FILE, login=login),)))
-    assert [evaluate(facts, {one}).verdict.value for one in (M2, S4)] == [verdict, "ok"]
+    assert [evaluate(facts, {name}).verdict.value for name in (M2, S4)] == [verdict, "ok"]
     assert "its database (bdops cannot connect)" in facts.notes[M2]
 
 
 def test_a_broken_file_holds_only_a_server_that_serves() -> None:
     state = replace(HEALTHY, site_files=(replace(FILE, name=S4, broken="it is not valid XML"),))
-    assert [evaluate(gate_facts(state), {one}).verdict.value for one in (S3, S4)] == ["ok", "refuse"]
-    assert found(state) == {"NEXT_START": "warning"}
+    assert [evaluate(gate_facts(state), {name}).verdict.value for name in (S3, S4)] == ["ok", "refuse"]
+    assert problem_severities(state) == {"NEXT_START": "warning"}
     for failure in ("refused", "silent", "error"):
         down = changed(state, S4, **{**GONE, "failure": failure})
         assert evaluate(gate_facts(down), {S4}).verdict.value == "ok"
         assert "not valid XML" in gate_facts(down).notes[S4]
         assert "not valid XML" in next(consequences(down, {S4}, "restart", 60))
-        assert found(down)["NEXT_START"] == "warning"
+        assert problem_severities(down)["NEXT_START"] == "warning"
 
 
 def test_what_was_not_read_is_not_ok() -> None:
     gone = replace(HEALTHY, site_files=(replace(FILE, error="No such file"),), schema_versions=("4.0.0",))
-    assert (found(gone), evaluate(gate_facts(gone), {M2}).verdict.value) == ({"NEXT_START": "unknown"}, "unknown")
-    assert found(replace(HEALTHY, unread={"site_files": "no answer in time"})) == {"NEXT_START": "unknown"}
-    assert found(changed(HEALTHY, M1, M2, S3, S4, conf={}))["SERVERS_DIFFER"] == "unknown"
-    assert "SERVERS_DIFFER" not in found(changed(HEALTHY, M2, S4, **GONE))
+    assert (problem_severities(gone), evaluate(gate_facts(gone), {M2}).verdict.value) == (
+        {"NEXT_START": "unknown"},
+        "unknown",
+    )
+    assert problem_severities(replace(HEALTHY, unread={"site_files": "no answer in time"})) == {"NEXT_START": "unknown"}
+    assert problem_severities(changed(HEALTHY, M1, M2, S3, S4, conf={}))["SERVERS_DIFFER"] == "unknown"
+    assert "SERVERS_DIFFER" not in problem_severities(changed(HEALTHY, M2, S4, **GONE))
 
 
 def verdict_with(database: DatabaseState, file: SiteFile = FILE, versions: tuple[str, ...] | None = None) -> str:
@@ -163,7 +166,7 @@ def test_an_unused_schema_does_not_affect_the_next_start() -> None:
         FILE, site_xml({URL: "jdbc:postgresql://localhost/metastore?currentSchema=hms"}), Database(), None
     )
     read = [DatabaseState(where="db", schemas={"hms": is_own, "public": not is_own}) for is_own in (True, False)]
-    assert [verdict_with(one, file, ("1.2.0",)) for one in read] == ["refuse", "unknown"]
+    assert [verdict_with(item, file, ("1.2.0",)) for item in read] == ["refuse", "unknown"]
 
 
 def test_the_role_of_another_program_holds_no_stop() -> None:
@@ -177,7 +180,7 @@ def test_a_metastore_that_was_too_slow_to_report_its_settings_is_not_stopped() -
 
 def test_a_missing_namespace_does_not_call_for_a_restart() -> None:
     states = (replace(HEALTHY, discovery=Discovery(path="/hs2", exists=is_there)) for is_there in (True, False))
-    assert [found(state)["SERVER_UNREGISTERED"] for state in states] == ["critical", "unknown"]
+    assert [problem_severities(state)["SERVER_UNREGISTERED"] for state in states] == ["critical", "unknown"]
 
 
 @pytest.mark.parametrize(("other_start", "verdict"), [(1, "unknown"), (2, "ok")])

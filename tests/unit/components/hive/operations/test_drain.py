@@ -33,8 +33,8 @@ def test_no_other_server_is_taken_out(names: str, registered: str, own: str, ans
     znodes = tuple(f"serverUri={host}:10000;version=4" for host in ("node3", *registered.split()))
     state = changed(HEALTHY, S4, names=tuple(f"{host}:10000" for host in names.split()))
     state = replace(state, discovery=Discovery(path="/hs2", znodes=znodes, removable=True))
-    found = cluster.znodes_of((state.servers or ())[-1], znodes)
-    assert [cluster.address_in(one).rpartition(":")[0] for one in found] == own.split()
+    result = cluster.znodes_of((state.servers or ())[-1], znodes)
+    assert [cluster.address_in(item).rpartition(":")[0] for item in result] == own.split()
     assert verdict(state, S4, "HIVE_UNKNOWN") == answer
 
 

@@ -48,16 +48,16 @@ def running(sql: str = "SELECT 1", elapsed_s: float = 5) -> HiveState:
     ],
 )
 def test_a_kill_is_refused_only_if_it_can_leave_partitions_empty(sql: str, rules: list[str]) -> None:
-    found = list(losses.killed_query(running(sql), Kill(query="q", server=S4)))
-    assert (found[-1].kind, found[-1].amount) == ("terminated", 1)
-    assert [reason.rule for reason in unrequested("hive kill", found)] == rules
+    lost = list(losses.killed_query(running(sql), Kill(query="q", server=S4)))
+    assert (lost[-1].kind, lost[-1].amount) == ("terminated", 1)
+    assert [reason.rule for reason in unrequested("hive kill", lost)] == rules
     assert list(losses.killed_query(running(sql), Kill(query="ended", server=S4))) == []
 
 
 @pytest.mark.parametrize(("elapsed_s", "may_time_out", "amounts"), [(5, False, []), (90, False, [1]), (5, True, [1])])
 def test_statements_that_a_stop_may_cut_are_counted(elapsed_s: float, may_time_out: bool, amounts: list[int]) -> None:
-    found = losses.cut_statements(server(running(elapsed_s=elapsed_s), S4), drain_may_time_out=may_time_out)
-    assert [loss.amount for loss in found] == amounts
+    lost = losses.cut_statements(server(running(elapsed_s=elapsed_s), S4), drain_may_time_out=may_time_out)
+    assert [loss.amount for loss in lost] == amounts
 
 
 def test_sessions_that_were_not_reported_are_unknown() -> None:
@@ -84,7 +84,7 @@ def test_sessions_that_were_not_reported_are_unknown() -> None:
 def test_no_initiator_restarts_while_a_compaction_can_begin_on_its_host(
     state: HiveState, expected: list[object]
 ) -> None:
-    assert [(found.verdict, found.instances) for found in gate_facts(state).obstacles] == expected
+    assert [(obstacle.verdict, obstacle.instances) for obstacle in gate_facts(state).obstacles] == expected
 
 
 def test_a_metastore_is_not_started_during_a_compaction_on_its_host() -> None:
@@ -142,15 +142,15 @@ def test_a_delta_with_the_row_ids_of_another_write(second: str, ids: tuple[int, 
 def test_a_restart_needs_consent_while_somebody_can_request_a_compaction(
     state: HiveState, refused: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    actor = actor_of(replace(state, compactions=(DONE,)), monkeypatch)
+    driver = driver_for(replace(state, compactions=(DONE,)), monkeypatch)
     steps = [Step(id=name, component="hive", name=name, instance=name, acts=("restart",)) for name in (M1, M2)]
-    verdicts = judge_plan("hive restart", steps, measure_plan({"hive": actor}, steps, ()), ())
+    verdicts = judge_plan("hive restart", steps, measure_plan({"hive": driver}, steps, ()), ())
     assert [(step.name, [r.rule for r in answer.reasons]) for step, answer in verdicts] == [
         (name, ["HIVE_MANUAL_COMPACTION"]) for name in refused
     ]
 
 
-def actor_of(state: HiveState, monkeypatch: pytest.MonkeyPatch) -> HiveDriver:
+def driver_for(state: HiveState, monkeypatch: pytest.MonkeyPatch) -> HiveDriver:
     monkeypatch.setattr(HiveDriver, "read", lambda self, timeout_s: state)
     return HiveDriver(deployment_of("hive", {"roles": {"metastore": {"hosts": ["node1"]}}}), SshPool())
 
@@ -162,9 +162,9 @@ def test_a_compaction_lists_the_deltas_of_aborted_writes(
     monkeypatch.setattr(maintenance, "aborted_writes", lambda deployment, table: aborted, raising=False)
     monkeypatch.setattr(HiveDriver, "_compaction_risks", lambda self, step: {})
     step = Step(id="1", component="hive", name="shop.t", acts=(maintenance.COMPACT,), args={"table": "shop.t"})
-    found = [planned.loss for planned in measure_plan({"hive": actor_of(HEALTHY, monkeypatch)}, [step], ())]
-    assert [loss.amount for loss in found] == amounts
-    assert unrequested("hive compact", found) == unrequested("hive tables", found) == []
+    lost = [planned.loss for planned in measure_plan({"hive": driver_for(HEALTHY, monkeypatch)}, [step], ())]
+    assert [loss.amount for loss in lost] == amounts
+    assert unrequested("hive compact", lost) == unrequested("hive tables", lost) == []
 
 
 def test_the_hint_about_a_client_quotes_the_port() -> None:

@@ -31,10 +31,10 @@ INSERT INTO `VERSION` (`VER_ID`, `VERSION_COMMENT`, `SCHEMA_VERSION`) VALUES ^(1
 
 @pytest.mark.parametrize("before_a_row", ["", "\n"])
 def test_rows_are_counted_in_one_line_and_in_many(before_a_row: str) -> None:
-    told = contents(DUMP.replace("^", before_a_row).encode().splitlines(keepends=True))
-    assert told
-    assert (told.rows, told.schema_version, told.notification_id) == ({"DBS": 4, "TBLS": 0}, "4.0.0", 42)
-    assert told.outside_transaction == ("NOTIFICATION_SEQUENCE",)
+    summary = contents(DUMP.replace("^", before_a_row).encode().splitlines(keepends=True))
+    assert summary
+    assert (summary.rows, summary.schema_version, summary.notification_id) == ({"DBS": 4, "TBLS": 0}, "4.0.0", 42)
+    assert summary.outside_transaction == ("NOTIFICATION_SEQUENCE",)
 
 
 def test_a_truncated_file_is_not_a_dump(tmp_path: Path) -> None:
@@ -44,7 +44,7 @@ def test_a_truncated_file_is_not_a_dump(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "kind"),
+    ("text", "kind"),
     [
         ("ERROR 1045 (28000): Access denied for user 'hive'@'h' (using password: YES)", NotAuthorised),
         ("WARNING: an option\nmysqldump: Got error: 1044: Access denied for user", NotAuthorised),
@@ -55,8 +55,8 @@ def test_a_truncated_file_is_not_a_dump(tmp_path: Path) -> None:
         ("", OperationFailed),
     ],
 )
-def test_a_refused_login_does_not_mean_that_the_database_is_down(said: str, kind: type) -> None:
-    error = failure(Database(kind="mysql"), "mysql", said)
+def test_a_refused_login_does_not_mean_that_the_database_is_down(text: str, kind: type) -> None:
+    error = failure(Database(kind="mysql"), "mysql", text)
     assert (type(error), error.where) == (kind, "localhost:3306")
 
 

@@ -135,4 +135,4 @@ def test_values_that_an_insert_only_table_would_change() -> None:
     text, parquet = replace(orc, format="text"), replace(orc, format="parquet")
     changed = (parquet, replace(text, charset="GBK"), replace(text, serde="OpenCSVSerde"))
     kept = (orc, replace(text, charset="utf-8"), replace(parquet, columns={"id": "int"}))
-    assert [any(compaction.lost_rows(one, one.parts[0])) for one in (*changed, *kept)] == [True] * 3 + [False] * 3
+    assert [any(compaction.lost_rows(item, item.parts[0])) for item in (*changed, *kept)] == [True] * 3 + [False] * 3

@@ -36,7 +36,7 @@ def test_a_decimal_key_is_read_row_by_row(size: str, is_misread: bool) -> None:
     (query,) = reading.queries_of(Statement(name="q", text="SELECT * FROM t", database="d"))
     seen = QueryContext(query=query, plan=Plan(), tables={"d.t": table})
     assert plan_hazards.are_possible(seen) == is_misread
-    scans = [Scan(table="d.t", column_statistics=None, pruned_late=False, row_by_row=one) for one in (False, True)]
+    scans = [Scan(table="d.t", column_statistics=None, pruned_late=False, row_by_row=value) for value in (False, True)]
     assert not any(plan_hazards.rewrite_notes(seen, Plan(scans=(scans[0],), without_tasks=True)))
     assert [any(plan_hazards.rewrite_notes(seen, Plan(scans=(scan,)))) for scan in scans] == [is_misread, False]
 
@@ -52,15 +52,15 @@ def test_no_copy_makes_a_value_of_a_null_key(kind: str, is_lost: bool) -> None:
 def test_a_key_that_becomes_a_column_moves() -> None:
     names = tuple(f"y={n}/d={NULL_PARTITION}" for n in range(problems.MANY_PARTITIONS))
     table = replace(TABLE, keys={"y": "int", "d": "string"}, partitions=names, parts=(Part(size_bytes=9),))
-    (found,) = problems.many_partitions(table)
-    assert ("d comes before y" in found.remedy, NULL_PARTITION in found.remedy) == (True, True)
+    (problem,) = problems.many_partitions(table)
+    assert ("d comes before y" in problem.remedy, NULL_PARTITION in problem.remedy) == (True, True)
 
 
 def test_a_column_without_a_type_gets_no_copy() -> None:
     table = replace(TABLE, format="avro", columns={"n": "void"}, parts=(Part(files=500, size_bytes=900),))
-    (found,) = problems.small_files(table)
-    assert (found.statements, "type void" in found.remedy) == ((), True)
-    assert list(problems.copy_notes([found])) == [Note("manual_copy")]
+    (problem,) = problems.small_files(table)
+    assert (problem.statements, "type void" in problem.remedy) == ((), True)
+    assert list(problems.copy_notes([problem])) == [Note("manual_copy")]
 
 
 @pytest.mark.parametrize(
@@ -145,7 +145,7 @@ def test_directories_are_shared_however_they_are_spelled() -> None:
 def test_shared_partitions_get_no_compaction_and_no_rewrite() -> None:
     parts = tuple(Part(name=f"m={n}", files=50, size_bytes=900) for n in (1, 2, 3))
     table = replace(TABLE, transactional=True, keys={"m": "int"}, parts=parts, sharing=("m=1", "m=2"))
-    assert [one.parts for one in problems.not_compacted(table)] == [("m=3",)]
+    assert [problem.parts for problem in problems.not_compacted(table)] == [("m=3",)]
     (query,) = reading.queries_of(Statement(name="q", text="SELECT * FROM t", database="d"))
     (why,) = hazards.rewrite_hazards(QueryContext(query=query, plan=Plan(), tables={"d.t": table}))
     assert "hive tables d.t --problems" in why, "only that knows the safe way for a transactional table"
@@ -157,11 +157,11 @@ def test_a_partition_is_compared_by_its_real_directory() -> None:
     assert compaction.sharers(table, Part(name="m=1"), locations) == ["d.u/m=5"]
 
 
-@pytest.mark.parametrize(("transactional", "says"), [(False, "are one partition"), (True, "can delete them unread")])
-def test_where_msck_fails_or_does_harm(transactional: bool, says: str) -> None:
+@pytest.mark.parametrize(("transactional", "text"), [(False, "are one partition"), (True, "can delete them unread")])
+def test_where_msck_fails_or_does_harm(transactional: bool, text: str) -> None:
     table = replace(TABLE, transactional=transactional, keys={"m": "int"}, partitions=("m=1",))
     entries = tuple(Entry(name=name, is_folder=True, size_bytes=0, changed="") for name in ("m=1", "m=01"))
-    assert says in " ".join(folders.notes(table, Folder(location="/t", entries=entries), None))
+    assert text in " ".join(folders.notes(table, Folder(location="/t", entries=entries), None))
 
 
 def test_a_drop_would_delete_the_partition_of_another_table() -> None:
@@ -190,6 +190,6 @@ def test_a_copy_is_not_written_into_a_table_that_has_its_name() -> None:
     table = replace(TABLE, keys={"k": "int"}, before_4=True, copy_suffix=suffix)
     *_, create, insert = copy = statements.copy(table)
     assert ("`t_new3` " in create, "`t_new3` " in insert, free_suffix("u", {"t_new"})) == (True, True, "_new")
-    one = problems.Problem(rule="SMALL_FILES", table="d.t", what="", remedy="", cost_bytes=0, statements=copy)
-    other = replace(one, statements=statements.copy(table, properties={"a": "b"}))
-    assert "2 remedies create d.t_new3." in str(list(problems.copy_notes([one, other])))
+    problem = problems.Problem(rule="SMALL_FILES", table="d.t", what="", remedy="", cost_bytes=0, statements=copy)
+    other = replace(problem, statements=statements.copy(table, properties={"a": "b"}))
+    assert "2 remedies create d.t_new3." in str(list(problems.copy_notes([problem, other])))

@@ -44,7 +44,7 @@ def test_a_delimiter_of_several_bytes(delimiter: str, is_named: bool) -> None:
     ],
 )
 def test_values_that_a_condition_misses(kind: str, values: tuple[str, ...], is_named: bool) -> None:
-    assert any(notes(replace(TEXT, keys={"k": kind}, partitions=tuple(f"k={one}" for one in values)))) is is_named
+    assert any(notes(replace(TEXT, keys={"k": kind}, partitions=tuple(f"k={value}" for value in values)))) is is_named
 
 
 @pytest.mark.parametrize(("location", "words"), [("hdfs://old/t/k=1", "metatool"), ("hdfs://new:8020/u", "outside")])

@@ -34,8 +34,8 @@ def test_writes_beyond_the_last_id_are_unknown() -> None:
 
 @pytest.mark.parametrize(("last", "before_4", "repairs"), [(0, False, True), (1, False, False), (0, True, False)])
 def test_msck_takes_over_only_a_table_of_hive_4_without_writes(last: int, before_4: bool, repairs: bool) -> None:
-    said = deltas.unknown_writes(replace(FLAT, before_4=before_4), folder("delta_0000002_0000002_0000/"), last)
-    assert ("MSCK" in str(said)) == repairs
+    output = deltas.unknown_writes(replace(FLAT, before_4=before_4), folder("delta_0000002_0000002_0000/"), last)
+    assert ("MSCK" in str(output)) == repairs
 
 
 @pytest.mark.parametrize("name", ["base_0000005_v0000090/", "delta_0000001_0000005_v0000090/"])
@@ -48,8 +48,8 @@ def test_an_unknown_directory_that_has_older_rows_too_is_not_moved_away(name: st
 def test_thousands_of_tiny_files_in_a_large_table_are_not_called_few(files: int, is_few: bool) -> None:
     large = Part(name="ds=1/h=0", files=9000, size_bytes=9000 << 28, rows=10**9, accurate=True)
     tiny = Part(name="ds=2/h=0", files=files, size_bytes=files << 10, rows=10**6, accurate=True)
-    (said,) = (note for note in notes(replace(BY_DAY, parts=(large, tiny))) if "fewer tasks" in note)
-    assert ("too few" in said) == is_few
+    (output,) = (note for note in notes(replace(BY_DAY, parts=(large, tiny))) if "fewer tasks" in note)
+    assert ("too few" in output) == is_few
 
 
 def test_sizes_are_without_replicas() -> None:
@@ -81,8 +81,8 @@ def test_an_unsafe_location_is_not_passed_to_dfs(location: str) -> None:
     ],
 )
 def test_the_files_of_a_table(table: Table, files: Folder, words: str | None) -> None:
-    said = " ".join(folders.notes(table, None, files))
-    assert words in said if words else not said
+    output = " ".join(folders.notes(table, None, files))
+    assert words in output if words else not output
 
 
 @pytest.mark.parametrize(
@@ -96,8 +96,8 @@ def test_the_files_of_a_table(table: Table, files: Folder, words: str | None) ->
     ],
 )
 def test_the_directories_of_partitions(top: Folder, last_at: str, words: str | None) -> None:
-    said = " ".join(folders.notes(BY_DAY, top, folder(at=last_at)))
-    assert words in said if words else not said
+    output = " ".join(folders.notes(BY_DAY, top, folder(at=last_at)))
+    assert words in output if words else not output
 
 
 def test_markers_of_a_transactional_table_are_not_old_files() -> None:
@@ -119,6 +119,6 @@ def test_a_directory_may_have_a_blank_in_its_name() -> None:
 
 @pytest.mark.parametrize(("name", "is_enough"), [("delta_3_3_0/", True), ("delete_delta_3_3_0/", False)])
 def test_loading_the_missing_rows_brings_no_delete_back(name: str, is_enough: bool) -> None:
-    said = deltas.unknown_writes(replace(BY_DAY, transactional=True), folder(name), 2)
-    assert said
-    assert ("Load only the missing rows" in said) == is_enough
+    output = deltas.unknown_writes(replace(BY_DAY, transactional=True), folder(name), 2)
+    assert output
+    assert ("Load only the missing rows" in output) == is_enough

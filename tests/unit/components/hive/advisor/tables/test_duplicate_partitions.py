@@ -8,7 +8,7 @@ from bdops.components.hive.advisor.tables.duplicate_partitions import twins
 
 
 @pytest.mark.parametrize(
-    ("kind", "one", "same", "other"),
+    ("kind", "first", "same", "other"),
     [
         ("int", "1", "01", "10"),
         ("bigint", "9007199254740993", "+9007199254740993", "9007199254740992"),
@@ -22,8 +22,8 @@ from bdops.components.hive.advisor.tables.duplicate_partitions import twins
         ("varchar(2)", "ab", "abc", "a"),
     ],
 )
-def test_two_spellings_of_a_value_are_twins(kind: str, one: str, same: str, other: str) -> None:
-    names = [f"k={value}/s=x" for value in (one, same, other, "__HIVE_DEFAULT_PARTITION__")]
+def test_two_spellings_of_a_value_are_twins(kind: str, first: str, same: str, other: str) -> None:
+    names = [f"k={value}/s=x" for value in (first, same, other, "__HIVE_DEFAULT_PARTITION__")]
     assert twins([kind, "string"], [*names, f"k={same}/s=y"]) == {names[0]: names[1], names[1]: names[0]}
 
 

@@ -24,7 +24,7 @@ def test_what_has_piled_up_is_named(size: int, deletes: int, snapshots: int, wor
     summary = {"total-data-files": "150", "total-delete-files": str(deletes), "total-files-size": str(size)}
     totals = totals_of({"current-snapshot-summary": json.dumps(summary), "snapshot-count": str(snapshots)})
     assert totals
-    assert all(one in note for one, note in zip(words, notes("shop.t", totals), strict=True))
+    assert all(item in note for item, note in zip(words, notes("shop.t", totals), strict=True))
 
 
 @pytest.mark.parametrize("summary", ["", "null", "{}", '{"total-data-files":"1'])

@@ -32,48 +32,48 @@ KILLED, AGAIN = "1b6f0c3e-52aa-4d0e-8a41-6f1f3c9d7e01", "9c2d7a44-0e3b-4f6a-b7d2
 def test_one_task_with_the_same_size_in_two_jobs(written: list[tuple[int, str, int]], is_noted: bool) -> None:
     entries = (Entry(name=f"part-{task:05}-{job}.c000.snappy.parquet", size_bytes=size) for task, job, size in written)
     folder = Folder(location="hdfs://ns1/wh/t", entries=tuple(entries))
-    said = " ".join(files.notes(Table(database="d", name="t", format="parquet"), folder))
-    assert ("duplicate_files" in said) == is_noted
+    output = " ".join(files.notes(Table(database="d", name="t", format="parquet"), folder))
+    assert ("duplicate_files" in output) == is_noted
 
 
 @pytest.mark.parametrize(
-    ("days", "is_told"), [((28, 28, 10), True), ((28, 28, 27), False), ((10, 20, 28), False), ((28, 10, 28), False)]
+    ("days", "is_reported"), [((28, 28, 10), True), ((28, 28, 27), False), ((10, 20, 28), False), ((28, 10, 28), False)]
 )
-def test_the_last_file_is_of_an_earlier_run(days: tuple[int, ...], is_told: bool) -> None:
+def test_the_last_file_is_of_an_earlier_run(days: tuple[int, ...], is_reported: bool) -> None:
     entries = (
         Entry(name=f"part-{n:05}.parquet", size_bytes=900, changed=f"2026-05-{day}") for n, day in enumerate(days)
     )
-    said = files.notes(Table(database="d", name="t", format="parquet"), Folder(location="/t", entries=tuple(entries)))
-    assert ["part-00002.parquet" in note for note in said] == [True] * is_told
+    output = files.notes(Table(database="d", name="t", format="parquet"), Folder(location="/t", entries=tuple(entries)))
+    assert ["part-00002.parquet" in note for note in output] == [True] * is_reported
 
 
 @pytest.mark.parametrize(
-    ("skips", "files", "mib", "is_told"),
+    ("skips", "files", "mib", "is_reported"),
     [(True, 1, 78, True), (True, None, 78, True), (True, 1, 30, False), (True, 100, 78, False), (False, 1, 78, False)],
 )
-def test_a_header_costs_a_row_of_each_block(skips: bool, files: int | None, mib: int, is_told: bool) -> None:
+def test_a_header_costs_a_row_of_each_block(skips: bool, files: int | None, mib: int, is_reported: bool) -> None:
     # https://github.com/apache/hive/pull/2838
     parts = (Part(files=files, size_bytes=mib << 20),)
     table = Table(database="d", name="t", format="text", skips_lines=skips, parts=parts)
-    assert ("header_skipped_in_each_block" in " ".join(rows_lost_in_blocks(table))) is is_told
+    assert ("header_skipped_in_each_block" in " ".join(rows_lost_in_blocks(table))) is is_reported
 
 
 @pytest.mark.parametrize("refused", [True, False])
 def test_a_file_count_names_what_it_excludes(refused: bool) -> None:
     # https://github.com/apache/spark/pull/15819
-    found = overview.Overview(unlisted=["shop.t"] if refused else [])
-    for report in (overview.problems_report(found, 10), overview.tables_report(found)):
+    summary = overview.Overview(unlisted=["shop.t"] if refused else [])
+    for report in (overview.problems_report(summary, 10), overview.tables_report(summary)):
         assert (".hive-staging" in report.summary) == refused
 
 
-@pytest.mark.parametrize(("on_disk", "is_told"), [((2, 6), True), ((1, 2), False), (None, False)])
+@pytest.mark.parametrize(("on_disk", "is_reported"), [((2, 6), True), ((1, 2), False), (None, False)])
 def test_an_overwrite_leaves_the_old_files_of_a_transactional_table(
-    on_disk: tuple[int, int] | None, is_told: bool
+    on_disk: tuple[int, int] | None, is_reported: bool
 ) -> None:
     # https://github.com/isar/hive/issues/272
     part = Part(files=1, size_bytes=2, rows=1, accurate=True, on_disk=on_disk)
     table = Table(database="shop", name="t", format="text", transactional=True, parts=(part,))
-    assert ("INSERT OVERWRITE" in " ".join(notes(table))) == is_told
+    assert ("INSERT OVERWRITE" in " ".join(notes(table))) == is_reported
     assert not list(notes(replace(table, transactional=False)))
 
 
@@ -100,7 +100,9 @@ class Days:
             return thrift.GetPartitionsResponse([])
         if self.old is None:
             raise CallFailed("it is not allowed")
-        columns = {part: [thrift.FieldSchema(*one) for one in self.old.get(part, COLUMNS).items()] for part in args[2]}
+        columns = {
+            part: [thrift.FieldSchema(*item) for item in self.old.get(part, COLUMNS).items()] for part in args[2]
+        }
         return [thrift.Partition([part[3:]], thrift.StorageDescriptor(cols)) for part, cols in columns.items()]
 
 
@@ -154,16 +156,16 @@ def test_other_copies_split_nothing() -> None:
 
 def test_a_load_loses_the_directory_of_a_partition() -> None:
     # https://wsa.jianshu.io/p/14ef2b09671f
-    told = " ".join(folders.notes(BY_DAY, folder("ds=1/"), None))
-    assert "partitions_without_directory" in told
-    assert "DROP" not in told
+    data = " ".join(folders.notes(BY_DAY, folder("ds=1/"), None))
+    assert "partitions_without_directory" in data
+    assert "DROP" not in data
 
 
 @pytest.mark.parametrize(("size", "is_named"), [(0, True), (4, True), (400, False)])
 def test_a_writer_leaves_only_the_start_of_a_parquet_file(size: int, is_named: bool) -> None:
     # https://github.com/apache/hudi/issues/4184
-    told = " ".join(folders.notes(replace(FLAT, format="parquet"), None, folder("a.parquet", size_bytes=size)))
-    assert ("a.parquet" in told) is is_named
+    data = " ".join(folders.notes(replace(FLAT, format="parquet"), None, folder("a.parquet", size_bytes=size)))
+    assert ("a.parquet" in data) is is_named
 
 
 def test_an_old_partition_keeps_the_old_type() -> None:
@@ -172,18 +174,22 @@ def test_an_old_partition_keeps_the_old_type() -> None:
     assert "a is int there, and bigint in the table" in " ".join(notes(table))
 
 
-@pytest.mark.parametrize(("on_disk", "is_told"), [(None, True), ((0, 0), False)])
-def test_a_table_that_is_called_empty_may_not_be(on_disk: tuple[int, int] | None, is_told: bool) -> None:
+@pytest.mark.parametrize(("on_disk", "is_reported"), [(None, True), ((0, 0), False)])
+def test_a_table_that_is_called_empty_may_not_be(on_disk: tuple[int, int] | None, is_reported: bool) -> None:
     # https://github.com/alibaba/DataX/issues/723
     part = Part(files=0, size_bytes=0, rows=0, accurate=True, on_disk=on_disk)
-    assert ("--files" in " ".join(called_empty(Table(database="d", name="t", format="text", parts=(part,))))) is is_told
+    assert (
+        "--files" in " ".join(called_empty(Table(database="d", name="t", format="text", parts=(part,))))
+    ) is is_reported
 
 
-@pytest.mark.parametrize(("name", "is_told"), [("datax__a1", True), ("000000_0_copy_1", False), ("_metadata", False)])
-def test_a_file_that_was_put_into_a_transactional_table(name: str, is_told: bool) -> None:
+@pytest.mark.parametrize(
+    ("name", "is_reported"), [("datax__a1", True), ("000000_0_copy_1", False), ("_metadata", False)]
+)
+def test_a_file_that_was_put_into_a_transactional_table(name: str, is_reported: bool) -> None:
     table = Table(database="d", name="t", format="text", transactional=True)
     folder = listing.Folder(location="/t", entries=(listing.Entry(name=name, size_bytes=9),))
-    assert any(folders.notes(table, None, folder)) is is_told
+    assert any(folders.notes(table, None, folder)) is is_reported
 
 
 @pytest.mark.parametrize(
@@ -210,8 +216,8 @@ def test_fewer_or_more_files_than_buckets(files: int) -> None:
     last = listing.Folder(
         location="/t", entries=tuple(listing.Entry(name=f"00000{n}_0", size_bytes=9) for n in range(files))
     )
-    said = " ".join(folders.notes(table, None, last))
-    assert ("fewer_files_than_buckets" in said, "can miss rows" in said) == (files < 4, files > 4)
+    output = " ".join(folders.notes(table, None, last))
+    assert ("fewer_files_than_buckets" in output, "can miss rows" in output) == (files < 4, files > 4)
 
 
 def test_a_copy_of_text_keeps_its_split_rows() -> None:

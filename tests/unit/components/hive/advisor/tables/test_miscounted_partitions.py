@@ -21,4 +21,4 @@ def test_a_partition_of_text_in_a_table_of_orc(kind: str, printed: bool) -> None
         notes.notes(replace(table, parts=(replace(part, files=0),))),
         files.notes(table, Folder(location="/t/p=1", entries=(Entry(name="000000_0", size_bytes=5000),))),
     )
-    assert ["ANALYZE TABLE" in repr(list(said)) for said in each] == [printed] * 3
+    assert ["ANALYZE TABLE" in repr(list(item)) for item in each] == [printed] * 3

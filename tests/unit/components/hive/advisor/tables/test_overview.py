@@ -39,13 +39,13 @@ class Warehouse:
 
     def get_table_objects_by_name_req(self, request: Any) -> Any:
         thrift = thrift_types()
-        told = {
+        pages = {
             "dbName": "shop",
             "tableType": "EXTERNAL_TABLE",
             "sd": thrift.StorageDescriptor(inputFormat="OrcInputFormat"),
             "partitionKeys": [thrift.FieldSchema("ds", "string")],
         }
-        return thrift.GetTablesResult([thrift.Table(tableName=name, **told) for name in request.tblNames])
+        return thrift.GetTablesResult([thrift.Table(tableName=name, **pages) for name in request.tblNames])
 
     def get_partition_names(self, database: str, table: str, most: int) -> list[str]:
         self.asked(table)
@@ -124,7 +124,7 @@ def test_a_connection_that_breaks_ends_the_command(warehouse: Warehouse, tables)
 def test_fix_explains_that_it_does_not_merge_small_files(tables) -> None:
     done = tables("--fix", "--yes")
     print(done.stdout, done.stderr)
-    said = " ".join(done.stderr.split())
+    output = " ".join(done.stderr.split())
     assert done.returncode == 0
-    assert "--fix does not merge the small files of shop.t03. That is not safe" in said
-    assert "enabled=false; CREATE EXTERNAL TABLE `shop`.`t03_new` PARTITIONED BY (`ds`)" in said
+    assert "--fix does not merge the small files of shop.t03. That is not safe" in output
+    assert "enabled=false; CREATE EXTERNAL TABLE `shop`.`t03_new` PARTITIONED BY (`ds`)" in output

@@ -35,8 +35,8 @@ def at(location: str, moved: str = "") -> Table:
 )
 def test_a_directory_is_shared_surely_or_perhaps_or_not(home: str, other: str, conditions: list[bool]) -> None:
     notes = shared_folders([Home("d.t", home, deletes=True), Home("d.u", other, deletes=False)])
-    for said in (notes, compaction.sharers(at(home), PART, {"d.u": other})):
-        assert ["are one HDFS" in one for one in said] == conditions
+    for output in (notes, compaction.sharers(at(home), PART, {"d.u": other})):
+        assert ["are one HDFS" in item for item in output] == conditions
 
 
 def test_a_partition_shares_with_its_sibling_and_not_with_its_table() -> None:
@@ -61,8 +61,8 @@ def test_analyze_cannot_write_in_a_snapshot(below: str, is_advised: bool) -> Non
 def test_only_reachable_partitions_are_fixed_and_no_copy_is_printed() -> None:
     parts = tuple(Part(name=f"p={p}", files=500, size_bytes=5000) for p in (1, 2))
     table = replace(at("hdfs://ns/t", "hdfs://old/t"), transactional=False, keys={"p": "int"}, parts=parts)
-    found = problems.problems(table.without(["hdfs://old"]))
-    assert [(one.rule, one.parts, len(one.statements)) for one in found] == [
+    ranked_problems = problems.problems(table.without(["hdfs://old"]))
+    assert [(problem.rule, problem.parts, len(problem.statements)) for problem in ranked_problems] == [
         ("SMALL_FILES", (), 0),
         ("NO_STATISTICS", ("p=2",), 1),
     ]

@@ -52,21 +52,21 @@ def test_the_problems_of_a_table(case: str) -> None:
 
 @pytest.mark.parametrize(("location", "copied"), [("hdfs://a/d/t", True), ("hdfs://a/d/", False), ("hdfs://a", False)])
 def test_no_copy_is_put_into_the_directory_of_its_table(location: str, copied: bool) -> None:
-    (found,) = problems(replace(table(files=200), location=location, database_location="hdfs://a/d"))
-    assert bool(found.statements) == copied
+    (problem,) = problems(replace(table(files=200), location=location, database_location="hdfs://a/d"))
+    assert bool(problem.statements) == copied
 
 
 def test_one_huge_partition_is_named() -> None:
     sound = table(5)
     huge = replace(sound.parts[0], name="ds=x", files=400, size_bytes=100_000 * MIB)
-    (found,) = problems(replace(sound, parts=(*sound.parts, huge)))
-    assert (found.rule, found.what.split()[0], found.gain) == ("SKEWED_PARTITION", "ds=x", "not measured")
+    (problem,) = problems(replace(sound, parts=(*sound.parts, huge)))
+    assert (problem.rule, problem.what.split()[0], problem.gain) == ("SKEWED_PARTITION", "ds=x", "not measured")
 
 
 def test_a_fix_covers_a_limited_number_of_partitions() -> None:
-    (found,) = problems(table(150, rows=None))
-    assert len(found.statements) == len(found.parts) == MOST_STATEMENTS
-    assert found.statements[0] == "ANALYZE TABLE `d`.`t` PARTITION (`ds`='0') COMPUTE STATISTICS FOR COLUMNS"
+    (problem,) = problems(table(150, rows=None))
+    assert len(problem.statements) == len(problem.parts) == MOST_STATEMENTS
+    assert problem.statements[0] == "ANALYZE TABLE `d`.`t` PARTITION (`ds`='0') COMPUTE STATISTICS FOR COLUMNS"
 
 
 def test_what_hive_does_not_know_is_not_zero() -> None:
@@ -85,32 +85,32 @@ def test_two_copies_of_one_name_are_pointed_out() -> None:
 
 
 def test_directories_that_are_gone_share_one_note() -> None:
-    (said,) = (note for note in notes(table(30, unreadable=True)) if "is gone" in note)
-    assert "ds=1, ds=2" in said
+    (output,) = (note for note in notes(table(30, unreadable=True)) if "is gone" in note)
+    assert "ds=1, ds=2" in output
 
 
 def test_no_statistics_are_made_that_trino_fails_on() -> None:
     # https://github.com/trinodb/trino/issues/26214
-    (found,) = problems(replace(table(rows=None), columns={"id": "int", "at": "timestamp"}))
-    assert found.statements[0].endswith("FOR COLUMNS `id`")
+    (problem,) = problems(replace(table(rows=None), columns={"id": "int", "at": "timestamp"}))
+    assert problem.statements[0].endswith("FOR COLUMNS `id`")
 
 
 @pytest.mark.parametrize(
-    ("told", "is_found"),
+    ("overrides", "is_found"),
     [({}, True), ({"rows": 1000}, False), ({"columns_counted": None}, False), ({"on_disk": (3, 600 * MIB)}, False)],
     ids=["never counted", "few rows", "not told", "stale rows get the same ANALYZE"],
 )
-def test_columns_without_statistics(told: dict[str, Any], is_found: bool) -> None:
-    given = table(**{"rows": 100_000, "columns_counted": False, **told})
+def test_columns_without_statistics(overrides: dict[str, Any], is_found: bool) -> None:
+    given = table(**{"rows": 100_000, "columns_counted": False, **overrides})
     assert bool([*no_column_statistics(given)]) is is_found
 
 
 def test_the_columns_of_the_newest_partition_are_analyzed() -> None:
-    (found,) = no_column_statistics(table(365, columns_counted=False))
-    assert ("ds=364" in found.parts, len(found.parts)) == (True, MOST_STATEMENTS)
+    (problem,) = no_column_statistics(table(365, columns_counted=False))
+    assert ("ds=364" in problem.parts, len(problem.parts)) == (True, MOST_STATEMENTS)
 
 
 def test_one_plain_partition_does_not_rule_out_gzip() -> None:
     text = table(3, format="text")
-    (found,) = problems(replace(text, parts=(*text.parts[:-1], replace(text.parts[-1], splittable=True))))
-    assert "gzip" in found.remedy
+    (problem,) = problems(replace(text, parts=(*text.parts[:-1], replace(text.parts[-1], splittable=True))))
+    assert "gzip" in problem.remedy

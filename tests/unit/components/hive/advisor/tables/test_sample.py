@@ -24,8 +24,10 @@ TEXT = replace(table(3, format="text"), serde=PLAIN_SERDE, delimiter=",")
     ],
 )
 def test_a_renamed_column_of_parquet(kind: str, rows: list[tuple[Any, ...]], is_asked: bool) -> None:
-    one = table(1, format=kind)
-    assert ("parquet_column_renamed" in " ".join(sample.notes(one, one.parts[0], ("name", "age"), rows))) is is_asked
+    subject = table(1, format=kind)
+    assert (
+        "parquet_column_renamed" in " ".join(sample.notes(subject, subject.parts[0], ("name", "age"), rows))
+    ) is is_asked
 
 
 @pytest.mark.parametrize(
@@ -51,9 +53,9 @@ def test_a_renamed_column_of_parquet(kind: str, rows: list[tuple[Any, ...]], is_
     ],
 )
 def test_the_note_names_the_misfit_and_no_value(rows: list[tuple[Any, ...]], words: str | None) -> None:
-    said = " ".join(sample.notes(TEXT, TEXT.parts[0], ("t.name", "t.age", "t.ds"), [(*row, "0") for row in rows]))
-    assert words in said if words else not said
-    assert "secret" not in said
+    output = " ".join(sample.notes(TEXT, TEXT.parts[0], ("t.name", "t.age", "t.ds"), [(*row, "0") for row in rows]))
+    assert words in output if words else not output
+    assert "secret" not in output
 
 
 def test_commas_in_a_struct_are_not_delimiters() -> None:
@@ -89,8 +91,8 @@ def test_a_line_is_compared_with_its_values(kind: str, written: str, value: Any,
     for text, shown in [(written, value), ("1", 1)] * 9:
         rows.append((offset, shown, "a partition"))
         offset += len(f"{text}\r\n")
-    said = " ".join(lines.losses(replace(TEXT, columns={"a": kind}), TEXT.parts[0], rows))
-    assert words in said if words else not said
+    output = " ".join(lines.losses(replace(TEXT, columns={"a": kind}), TEXT.parts[0], rows))
+    assert words in output if words else not output
 
 
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
@@ -120,8 +122,8 @@ def test_two_files_of_quoted_csv_may_end_their_lines_differently() -> None:
 
 
 def test_avro_is_known_where_the_delimiter_cuts_its_mark() -> None:
-    (said,) = sample.notes(replace(TEXT, delimiter=""), TEXT.parts[0], ("a", "b"), [("Obj", "avro.schema\ufffd")])
-    assert "begins as Avro" in said
+    (output,) = sample.notes(replace(TEXT, delimiter=""), TEXT.parts[0], ("a", "b"), [("Obj", "avro.schema\ufffd")])
+    assert "begins as Avro" in output
 
 
 @pytest.mark.parametrize(
@@ -129,8 +131,8 @@ def test_avro_is_known_where_the_delimiter_cuts_its_mark() -> None:
     [("string", ("a  ", "abc"), True), ("char(3)", ("a  ", "abc"), False), ("string", (" ", "y"), False)],
 )
 def test_padding_counts_outside_a_char(kind: str, values: tuple[str, ...], is_padded: bool) -> None:
-    said = sample.notes(replace(TEXT, columns={"a": kind}), TEXT.parts[0], ("t.a",), [(one,) for one in values])
-    assert ("rtrim" in " ".join(said)) == is_padded
+    output = sample.notes(replace(TEXT, columns={"a": kind}), TEXT.parts[0], ("t.a",), [(value,) for value in values])
+    assert ("rtrim" in " ".join(output)) == is_padded
 
 
 @pytest.mark.parametrize("deletes", [False, True])

@@ -30,15 +30,15 @@ def keyed(kind: str, *values: str, **facts: Any) -> Table:
 def test_a_minor_compaction_replaces_a_major_one_that_would_fail(
     kind: str, facts: dict[str, Any], command: str
 ) -> None:
-    (found,) = problems.not_compacted(keyed(kind, "1", transactional=True, **facts))
-    assert found.commands == (command,)
+    (problem,) = problems.not_compacted(keyed(kind, "1", transactional=True, **facts))
+    assert problem.commands == (command,)
 
 
 @pytest.mark.parametrize("fact", ["is_sorted", "skews_to_folders"])
 def test_a_table_that_hive_cannot_compact_gets_a_copy(fact: str) -> None:
-    (found,) = problems.not_compacted(keyed("int", "1", transactional=True, insert_only=True, **{fact: True}))
-    assert (found.commands, found.statements[-1].split()[0]) == ((), "CREATE")
-    assert "cannot compact" in fix.left_alone([found], 5)[0]
+    (problem,) = problems.not_compacted(keyed("int", "1", transactional=True, insert_only=True, **{fact: True}))
+    assert (problem.commands, problem.statements[-1].split()[0]) == ((), "CREATE")
+    assert "cannot compact" in fix.left_alone([problem], 5)[0]
 
 
 @pytest.mark.parametrize(
