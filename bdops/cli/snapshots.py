@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from bdops.snapshots.planning import Proposal, RequestInfo
     from bdops.snapshots.record import Repository
 
+    Verifier = Callable[[Any, str | None], Report]
+
 Name = Annotated[str | None, typer.Option("--name", help="The snapshot's name (default: the cluster and the time).")]
 Destination = Annotated[
     str | None,
@@ -160,6 +162,29 @@ def show_difference(session: Session, report: Report, *, detailed_exitcode: bool
         session.exit_code = ExitCode.CHANGES_PENDING
 
 
+def verify_command(verbs: App, component: str) -> Callable[[Verifier], Verifier]:
+    """Return a decorator that adds `verify` for snapshot files. Its function checks one snapshot, or all for None."""
+
+    def register(report: Verifier) -> Verifier:
+        @verbs.command(
+            reads=True,
+            help="Verify that snapshots are intact.\n\nA damaged snapshot no longer counts as good, and the exit code "
+            f"is 1.\n\nExample: bdops {component} snapshot verify",
+        )
+        def verify(
+            ctx: typer.Context,
+            snapshot: AllByDefault = None,
+            selector: SelectorArgument = None,
+            destination: Destination = None,
+        ) -> None:
+            snapshots = Snapshots(get_session(ctx), component, selector, destination)
+            snapshots.show(lambda repository: report(repository, snapshot))
+
+        return report
+
+    return register
+
+
 def snapshots_app(
     app: App, component: str, title: str, word: str = "snapshot", *, if_none: Callable[[str], str] | None = None
 ) -> App:
@@ -167,7 +192,7 @@ def snapshots_app(
 
     `word` is the system's own term for a snapshot. `if_none` explains an empty destination for `list`.
     """
-    verbs = App(help=f"Create, restore and prune {title} {word}s.")
+    verbs = App(help=f"Manage {title} {word}s.")
     app.add_typer(verbs, name=word)
 
     @verbs.command(

@@ -4,13 +4,17 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 from functools import partial
+from typing import TYPE_CHECKING, Any
 
 import typer
 
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.session import get_session
-from bdops.cli.snapshots import AllByDefault, Destination, Name, NewestByDefault, Snapshots, snapshots_app
+from bdops.cli.snapshots import Destination, Name, NewestByDefault, Snapshots, snapshots_app, verify_command
+
+if TYPE_CHECKING:
+    from bdops.core.report import Report
 
 
 def register(app: App) -> None:
@@ -59,21 +63,8 @@ def register(app: App) -> None:
             lambda repository: planning.plan_restore_test(repository, snapshot, now, server, Lab.unprivileged(())),
         )
 
-    @verbs.command(reads=True)
-    def verify(
-        ctx: typer.Context,
-        snapshot: AllByDefault = None,
-        selector: SelectorArgument = None,
-        destination: Destination = None,
-    ) -> None:
-        """Verify the checksums of snapshots.
+    @verify_command(verbs, "hive")
+    def verify(repository: Any, snapshot: str | None) -> Report:
+        from bdops.components.hive.snapshots import planning
 
-        A damaged snapshot is reported, and no longer counts as a backup.
-
-        Example: bdops hive snapshot verify
-        """
-        from bdops.components.hive.snapshots.planning import verify_snapshots
-
-        Snapshots(get_session(ctx), "hive", selector, destination).show(
-            lambda repository: verify_snapshots(repository, snapshot)
-        )
+        return planning.verify_snapshots(repository, snapshot)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
@@ -12,7 +12,6 @@ from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode, accepted_risks
 from bdops.cli.session import get_session
 from bdops.cli.snapshots import (
-    AllByDefault,
     Destination,
     ExitOnDifference,
     Name,
@@ -20,7 +19,11 @@ from bdops.cli.snapshots import (
     Snapshots,
     show_difference,
     snapshots_app,
+    verify_command,
 )
+
+if TYPE_CHECKING:
+    from bdops.core.report import Report
 
 Part = Annotated[
     list[str] | None,
@@ -170,21 +173,8 @@ def register(app: App) -> None:
         server, now = temp_server_factory("kafka", snapshots.deployment.settings.kafka_home), datetime.now(UTC)
         snapshots.change("drill", lambda repository: planning.restore_test(repository, snapshot, topic, now, server))
 
-    @commands.command(reads=True)
-    def verify(
-        ctx: typer.Context,
-        snapshot: AllByDefault = None,
-        selector: SelectorArgument = None,
-        destination: Destination = None,
-    ) -> None:
-        """Verify the checksums and format of snapshots.
+    @verify_command(commands, "kafka")
+    def verify(repository: Any, snapshot: str | None) -> Report:
+        from bdops.components.kafka.snapshots import planning
 
-        Exits with 1 if a snapshot is damaged.
-
-        Example: bdops kafka snapshot verify
-        """
-        from bdops.components.kafka.snapshots.planning import verify
-
-        Snapshots(get_session(ctx), "kafka", selector, destination).show(
-            lambda repository: verify(repository, snapshot)
-        )
+        return planning.verify(repository, snapshot)

@@ -13,7 +13,6 @@ from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, accepted_risks
 from bdops.cli.session import get_session
 from bdops.cli.snapshots import (
-    AllByDefault,
     Destination,
     ExitOnDifference,
     Name,
@@ -21,10 +20,12 @@ from bdops.cli.snapshots import (
     SnapshotArgument,
     Snapshots,
     snapshots_app,
+    verify_command,
 )
 from bdops.errors import ExitCode, UsageError
 
 if TYPE_CHECKING:
+    from bdops.core.report import Report
     from bdops.snapshots.planning import Proposal
 
 
@@ -79,24 +80,11 @@ def register(app: App) -> None:
         server, now = temp_server_factory("zk", snapshots.deployment.settings.zookeeper_home), datetime.now(UTC)
         snapshots.change("drill", lambda repository: planning.plan_restore_test(repository, snapshot, now, server))
 
-    @verbs.command(reads=True)
-    def verify(
-        ctx: typer.Context,
-        snapshot: AllByDefault = None,
-        selector: SelectorArgument = None,
-        destination: Destination = None,
-    ) -> None:
-        """Verify the checksums and format of snapshots.
+    @verify_command(verbs, "zk")
+    def verify(repository: Any, snapshot: str | None) -> Report:
+        from bdops.components.zk.snapshots import planning
 
-        A damaged snapshot is reported, and no longer counts as good.
-
-        Example: bdops zk snapshot verify
-        """
-        from bdops.components.zk.snapshots.planning import verify_snapshots
-
-        Snapshots(get_session(ctx), "zk", selector, destination).show(
-            lambda repository: verify_snapshots(repository, snapshot)
-        )
+        return planning.verify_snapshots(repository, snapshot)
 
     @verbs.command(reads=True)
     def diff(
