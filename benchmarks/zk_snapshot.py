@@ -31,7 +31,7 @@ from bdops.lab.lab import Lab
 from benchmarks.timing import BDOPS
 
 BAR = 20.0
-OURS, ONE, MANY = "bdops zk snapshot create", "kazoo, one by one", "kazoo, 64 at once"
+OURS, SEQUENTIAL, MANY = "bdops zk snapshot create", "kazoo, one by one", "kazoo, 64 at once"
 HEAP_MB = 640
 IN_FLIGHT = 64
 DATA = b"x" * 100
@@ -43,8 +43,8 @@ def fill(lab: Lab, znodes: int) -> None:
         for group in range(znodes // 1000):
             client.ensure_path(f"/bench/g{group:04}")
             asked = [client.create_async(f"/bench/g{group:04}/n{n:04}", DATA) for n in range(999)]
-            for one in asked:
-                one.get(timeout=60)
+            for request in asked:
+                request.get(timeout=60)
 
 
 def start_from(lab: Lab, tree: Path) -> None:
@@ -118,7 +118,7 @@ def rows(lab: Lab) -> Iterator[tuple[str, float]]:
     snapshot = [BDOPS, "zk", "snapshot"]
     words: list[tuple[str, list[str]]] = [
         (OURS, [*snapshot, "create", "--name", "bench1", "--yes"]),
-        (ONE, [*me, "one"]),
+        (SEQUENTIAL, [*me, "one"]),
         (OURS, [*snapshot, "create", "--name", "bench2", "--yes"]),
         ("bdops zk snapshot verify (two)", [*snapshot, "verify"]),
         ("bdops zk snapshot diff (snapshot, live)", [*snapshot, "diff", "bench1"]),
@@ -156,14 +156,14 @@ def main() -> int:
                 start_from(lab, asked.tree)
             else:
                 fill(lab, asked.znodes)
-            found: dict[str, list[float]] = {}
+            results: dict[str, list[float]] = {}
             for name, wall_s in rows(lab):
-                found.setdefault(name, []).append(wall_s)
+                results.setdefault(name, []).append(wall_s)
             size = next(Path(folder).glob("backups/*/zk/*.zksnap")).stat().st_size
         finally:
             operations.down("zkbench", destroy=True, say=print)
-    ours_s = statistics.median(found[OURS])
-    ratio, many = found[ONE][0] / ours_s, found[MANY][0] / ours_s
+    ours_s = statistics.median(results[OURS])
+    ratio, many = results[SEQUENTIAL][0] / ours_s, results[MANY][0] / ours_s
     print(
         f"{asked.znodes:,} znodes, {size / 2**20:.1f} MiB: {ratio:.0f} times one by one, {many:.1f} times many at once"
     )

@@ -97,9 +97,9 @@ class FileRepository:
 
         return self.files.creation(create)
 
-    def testing(self, act: Action) -> Action:
+    def testing(self, action: Action) -> Action:
         """Wrap an action of a restore test that runs a temporary server."""
-        return recording_failures(act, self.mark, self.files.act(CLEAN_UP).perform)
+        return recording_failures(action, self.mark, self.files.act(CLEAN_UP).perform)
 
     def _delete(self, step: Step, context: ActionContext) -> None:
         planned = step_arguments(step, DeleteArgs)

@@ -23,7 +23,7 @@ _NOT_TESTED = frozenset({"SNAPSHOT_CHANGED", "FLINK_DRILL_COMMITS", "RESTORE_NOT
 
 
 def recording_failures(
-    act: Action, mark: Callable[[str, Mapping[str, str]], None], clean_up: Callable[[Step, ActionContext], None]
+    action: Action, mark: Callable[[str, Mapping[str, str]], None], clean_up: Callable[[Step, ActionContext], None]
 ) -> Action:
     """Wrap an action of a restore test. `mark` is the repository's, and `clean_up` removes the restored copy.
 
@@ -32,7 +32,7 @@ def recording_failures(
 
     def perform(step: Step, context: ActionContext) -> None:
         try:
-            act.perform(step, context)
+            action.perform(step, context)
         except OperationFailed as e:
             if e.code in _JOB_ERRORS:
                 raise
@@ -47,7 +47,7 @@ def recording_failures(
                 e.message, where=e.where, hint=_hint(e, step_arguments(step, RestoreTestArgs)), code=e.code
             ) from e
 
-    return replace(act, perform=perform)
+    return replace(action, perform=perform)
 
 
 def _record(

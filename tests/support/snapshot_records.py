@@ -29,7 +29,7 @@ CONTEXT: Any = SimpleNamespace(say=lambda text: None, accepts=lambda rule: False
 NO_CLUSTER: Any = None
 
 
-class TableVault(FileRepository):
+class TableRepository(FileRepository):
     def census_of(self, record: SnapshotRecord) -> Measurements:
         tables = record.state["tables"].items()
         return Measurements(
@@ -37,7 +37,7 @@ class TableVault(FileRepository):
         )
 
 
-class OpaqueRepository(TableVault):
+class OpaqueRepository(TableRepository):
     """Like an Elasticsearch repository: only a restore reads the data, so only a restore shows that it is damaged."""
 
     def confirm(self, record: SnapshotRecord) -> None:
@@ -54,15 +54,15 @@ class OpaqueRepository(TableVault):
     def act(self, step: Step, name: str) -> Action:
         if name == RESTORE_TEST:
             return self.testing(Action(lambda step, _: self.files.verify(self.files.existing(step.name))))
-        return TableVault.act(self, step, name)
+        return TableRepository.act(self, step, name)
 
 
 @dataclass
 class Shelf:
     path: Path
-    kind: type[TableVault] = TableVault
+    kind: type[TableRepository] = TableRepository
     now: datetime = datetime(2026, 3, 1, 12, tzinfo=UTC)
-    repository: TableVault = field(init=False)
+    repository: TableRepository = field(init=False)
 
     def __post_init__(self) -> None:
         self.repository = self.kind(SnapshotDirectory(self.path, "kafka", "prod"), NO_CLUSTER)
@@ -117,14 +117,14 @@ class Shelf:
         for target in targets:
             step = _step(target.name, target.acts, target.args)
             for name in step.acts:
-                act = self.repository.act(step, name)
-                act.perform(step, CONTEXT)
-                assert act.progress is None or act.progress(None, step, {}).done
+                action = self.repository.act(step, name)
+                action.perform(step, CONTEXT)
+                assert action.progress is None or action.progress(None, step, {}).done
 
 
 def _drill(name: str, path: Path) -> TempServerArgs:
     return TempServerArgs(id=name, destination=str(path), java="", class_path="", folder=str(path / "test"))
 
 
-def _step(name: str, acts: tuple[str, ...], args: Mapping[str, Any]) -> Step:
-    return Step(id="1", component="kafka", name=name, acts=acts, args=args)
+def _step(name: str, actions: tuple[str, ...], args: Mapping[str, Any]) -> Step:
+    return Step(id="1", component="kafka", name=name, acts=actions, args=args)

@@ -14,7 +14,7 @@ from bdops.snapshots.record import Reliance, SnapshotRecord
 NOON = datetime(2026, 11, 26, 12, tzinfo=UTC)
 
 
-ONE = SnapshotRecord(id="prod-20261101-040000", destination="s3", what=("a",), taken_at=NOON, status="complete")
+RECORD = SnapshotRecord(id="prod-20261101-040000", destination="s3", what=("a",), taken_at=NOON, status="complete")
 
 
 @dataclass(frozen=True)

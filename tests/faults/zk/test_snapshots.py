@@ -122,8 +122,8 @@ def test_a_snapshot_taken_under_writes_is_held_tested_and_pruned(lab: Lab, snaps
             snapshot("create", "--name", name, "--yes", "--reason", "nightly")
         snapshot("drill", "one", "--yes")
     assert count[0] > 20
-    said = " ".join(e["text"] for e in job_control.events_of(lab, "said"))
-    assert "(1 ephemeral)" in said, "an ephemeral znode is in it, and the throw-away server has it"
+    messages = " ".join(e["text"] for e in job_control.events_of(lab, "said"))
+    assert "(1 ephemeral)" in messages, "an ephemeral znode is in it, and the throw-away server has it"
     assert not job_control.drills(lab)
     snapshot("hold", "two", "--yes", "--reason", "audit")
     rows = listed(snapshot)
@@ -194,15 +194,15 @@ def test_a_job_killed_at_any_event_resumes_to_the_same_result(
 
 
 @pytest.mark.thorough
-@pytest.mark.parametrize(("verb", "act"), [("create", "snapshot-create"), ("drill", "drill-compare")])
+@pytest.mark.parametrize(("verb", "action"), [("create", "snapshot-create"), ("drill", "drill-compare")])
 def test_a_killed_and_aborted_job_leaves_nothing(
-    verb: str, act: str, lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops
+    verb: str, action: str, lab: Lab, home: Path, snapshot: Any, folder: Path, bdops: Bdops
 ) -> None:
     inventory = str(folder.parent / "inventory.yaml")
     snapshot("create", "--name", "base", "--yes")
     argv = ["-i", inventory, "zk", "snapshot", verb, *(["base"] if verb == "drill" else ["--name", "half"]), "--yes"]
     with job_control.running(lab, home, *argv) as (_, await_event):
-        await_event("act_announced", act=act)
+        await_event("act_announced", act=action)
     before = {p.name for p in folder.iterdir() if not p.name.startswith(("half", ".half"))}
     closed = bdops("jobs", "abort", timeout_s=120, BDOPS_INVENTORY=inventory)
     assert closed.returncode == 0, closed.stderr

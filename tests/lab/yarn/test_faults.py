@@ -42,13 +42,13 @@ def test_a_fault_is_found_and_named_first(fault: Fault, optional_lab, optional_b
     try:
         put_in = bdops("lab", "fault", fault.name, *lab, timeout_s=kit.JOB_S)
         assert put_in.returncode == 0, put_in.stderr
-        found = kit.not_ok(bdops)
-        told = bdops("why", f"{optional_lab.name}/yarn", "-o", "json").json["data"]
+        problems = kit.not_ok(bdops)
+        explanation = bdops("why", f"{optional_lab.name}/yarn", "-o", "json").json["data"]
     finally:
         healed = bdops("lab", "fault", fault.name, "--heal", *lab, timeout_s=kit.JOB_S)
-    print(found, json.dumps(told))
-    assert {found.get(code) for code in fault.shows} <= {"warning", "critical"}, found
+    print(problems, json.dumps(explanation))
+    assert {problems.get(code) for code in fault.shows} <= {"warning", "critical"}, problems
     code, words = CAUSES[fault.name]
-    assert any(link["code"] == code and words in link["detail"] for link in links(told["why"][0])), told
+    assert any(link["code"] == code and words in link["detail"] for link in links(explanation["why"][0])), explanation
     assert healed.returncode == 0, healed.stderr
     eventually(lambda: kit.not_ok(bdops) == {}, 60)

@@ -27,7 +27,7 @@ def both(optional_lab: Lab, optional_bdops: Bdops) -> Iterator[Lab]:
 
 
 @pytest.fixture
-def stranger(tmp_path: Path) -> Iterator[int]:
+def unlisted_process(tmp_path: Path) -> Iterator[int]:
     """The pid of a shell that looks like the Java process of another system."""
     (java := tmp_path / "java").symlink_to("/bin/sh")
     process = subprocess.Popen([java, "-c", "sleep 1800; :", "org.example.HRegionServer"], start_new_session=True)
@@ -36,12 +36,12 @@ def stranger(tmp_path: Path) -> Iterator[int]:
     process.wait()
 
 
-def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_a_stranger(
-    both: Lab, optional_bdops: Bdops, stranger: int, home: Path, tmp_path: Path, eventually
+def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_an_unlisted_process(
+    both: Lab, optional_bdops: Bdops, unlisted_process: int, home: Path, tmp_path: Path, eventually
 ) -> None:
     lab, bdops, proof = both, optional_bdops, tmp_path / "proof"
     applications.load(lab, 1, print)
-    containers = eventually(lambda: len(found := kit.containers(lab)) == 15 and found, 60)
+    containers = eventually(lambda: len(running := kit.containers(lab)) == 15 and running, 60)
     node = max(containers).partition("/")[0]
     before = {role: lab.pid(role, node) for role in ("nodemanager", "datanode")}
     assert None not in before.values()
@@ -54,13 +54,15 @@ def test_maintain_drains_the_nodemanager_before_the_datanode_stops_and_warns_of_
         eventually(lambda: kit.node_states(bdops)[node] == "draining", 60)
         assert (lab.pid("datanode", node), kit.containers(lab)) == (before["datanode"], containers)
         applications.kill(lab, "")
-        _, said = process.communicate(timeout=kit.JOB_S)
-        assert process.returncode == 0, said
+        _, stderr = process.communicate(timeout=kit.JOB_S)
+        assert process.returncode == 0, stderr
     assert proof.exists()
     plan = job_control.newest_plan(lab)
-    acts = [(s.role, act) for s in plan.steps for act in s.acts if (s.instance or "").endswith(tuple(before))]
-    assert [act for act in acts if act[1] == "stop"] == [("nodemanager", "stop"), ("datanode", "stop")], acts
-    assert acts[-1][0] == "nodemanager", acts
+    actions = [(s.role, action) for s in plan.steps for action in s.acts if (s.instance or "").endswith(tuple(before))]
+    assert [action for action in actions if action[1] == "stop"] == [("nodemanager", "stop"), ("datanode", "stop")], (
+        actions
+    )
+    assert actions[-1][0] == "nodemanager", actions
     (warning,) = (line for line in plan.consequences if "that the inventory does not know" in line)
     assert "HRegionServer" in warning
     assert not any(known in warning for known in ("NodeManager", "DataNode", "NameNode", "QuorumPeerMain")), warning

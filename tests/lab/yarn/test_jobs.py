@@ -17,7 +17,7 @@ from tests.support.yarn import lab as kit
 def loaded(optional_lab, optional_bdops, eventually) -> Iterator[dict[str, set[int]]]:
     """The containers of the three applications."""
     applications.load(optional_lab, 1, print)
-    yield eventually(lambda: len(found := kit.containers(optional_lab)) == 15 and found, 60)
+    yield eventually(lambda: len(running := kit.containers(optional_lab)) == 15 and running, 60)
     job_control.abort_open(optional_lab, optional_bdops)
 
 
@@ -34,8 +34,8 @@ def impatient(lab, folder: Path) -> str:
 
 
 def test_all_endpoints_are_reachable_and_all_checks_pass(optional_lab, optional_bdops, loaded) -> None:
-    doors = optional_bdops("doctor", "connect", f"{optional_lab.name}/yarn")
-    assert doors.returncode == 0, doors.stdout
+    connected = optional_bdops("doctor", "connect", f"{optional_lab.name}/yarn")
+    assert connected.returncode == 0, connected.stdout
     assert kit.not_ok(optional_bdops) == {}
 
 
@@ -135,7 +135,7 @@ def test_hidden_applications_are_reported(optional_lab, optional_bdops, loaded, 
     inventory = yaml.safe_load(lab.inventory.read_text())
     inventory["clusters"][lab.name]["components"]["yarn"]["user"] = "guest"
     (guest := tmp_path / "inventory.yaml").write_text(yaml.safe_dump(inventory))
-    hosts = [one.host.name for one in servers.managers_of(lab)]
+    hosts = [manager.host.name for manager in servers.managers_of(lab)]
     more = "<property><name>yarn.webapp.filter-entity-list-by-user</name><value>true</value></property>"
     for file in (servers.conf_dir(lab, host) / "yarn-site.xml" for host in hosts):
         file.write_text(file.read_text().replace("</configuration>", f"{more}</configuration>"))

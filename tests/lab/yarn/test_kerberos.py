@@ -35,8 +35,8 @@ def operator(realm: Lab, home: Path) -> Bdops:
 
 
 def test_with_a_keytab_all_endpoints_are_reachable_and_all_checks_pass(realm: Lab, operator: Bdops) -> None:
-    doors = operator("doctor", "connect", f"{realm.name}/yarn")
-    assert doors.returncode == 0, doors.stdout
+    connected = operator("doctor", "connect", f"{realm.name}/yarn")
+    assert connected.returncode == 0, connected.stdout
     assert lab.not_ok(operator) == {}
 
 
@@ -45,14 +45,14 @@ def test_without_a_ticket_nothing_is_down_and_nothing_may_stop(realm: Lab, opera
     for key in ("security", "kerberos"):
         del inventory["clusters"][realm.name]["components"]["yarn"][key]
     (file := tmp_path / "inventory.yaml").write_text(yaml.safe_dump(inventory))
-    stranger = partial(operator, BDOPS_INVENTORY=str(file), KRB5CCNAME=f"FILE:{tmp_path}/none")
-    assert set(lab.not_ok(stranger).values()) == {"unknown"}
-    assert "Kerberos" in stranger("yarn", "check").stdout
-    assert stranger("yarn", "can-stop", "node3").returncode != 0
+    anonymous = partial(operator, BDOPS_INVENTORY=str(file), KRB5CCNAME=f"FILE:{tmp_path}/none")
+    assert set(lab.not_ok(anonymous).values()) == {"unknown"}
+    assert "Kerberos" in anonymous("yarn", "check").stdout
+    assert anonymous("yarn", "can-stop", "node3").returncode != 0
 
 
 def test_a_restart_of_all_servers_loses_no_container(realm: Lab, operator: Bdops, eventually) -> None:
-    before = eventually(lambda: len(found := lab.containers(realm)) == 15 and found, 120)
+    before = eventually(lambda: len(running := lab.containers(realm)) == 15 and running, 120)
     lab.done(operator, "yarn", "restart")
     assert lab.containers(realm) == before
 

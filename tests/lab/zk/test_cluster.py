@@ -42,10 +42,10 @@ def test_a_dead_host_does_not_block_a_session_with_the_others(
     deployment: Deployment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("random.shuffle", lambda hosts: None)
-    one = deployment.instances[0]
+    first = deployment.instances[0]
     # With a full backlog the kernel drops each further SYN.
-    with socket.create_server((one.host.address, 0), backlog=0) as full, socket.create_connection(full.getsockname()):
-        off = replace(one, settings=replace(one.settings, client_port=full.getsockname()[1]))
+    with socket.create_server((first.host.address, 0), backlog=0) as full, socket.create_connection(full.getsockname()):
+        off = replace(first, settings=replace(first.settings, client_port=full.getsockname()[1]))
         began = time.monotonic()
         with session([off, *deployment.instances], timeout_s=12) as client:
             assert 2 < time.monotonic() - began < 11

@@ -41,8 +41,8 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
     try:
         put_in = bdops("lab", "fault", fault.name, "--name", lab.name)
         assert put_in.returncode == 0, put_in.stderr
-        found = severities(bdops)
-        assert {code for code in fault.shows if found[code] in ("ok", "unknown")} == set(), found
+        results = severities(bdops)
+        assert {code for code in fault.shows if results[code] in ("ok", "unknown")} == set(), results
     finally:
         healed = bdops("lab", "fault", fault.name, "--heal", "--name", lab.name)
     assert healed.returncode == 0, healed.stderr
@@ -52,8 +52,8 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
 def test_a_paused_server_is_named_as_down(bdops, lab, eventually) -> None:
     bdops("lab", "pause", "zk/node2", "--name", lab.name)
     try:
-        found = bdops("zk", "check", "-o", "json").json["data"]["checks"]
-        down = next(r for r in found if r["code"] == "ZK_SERVER_DOWN")
+        results = bdops("zk", "check", "-o", "json").json["data"]["checks"]
+        down = next(r for r in results if r["code"] == "ZK_SERVER_DOWN")
         assert down["severity"] == "critical"
         assert [f["object"] for f in down["objects"]] == ["node2"]
     finally:

@@ -28,14 +28,14 @@ HIDDEN = "/hidden"
 def servers(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
     """Return the lab after restarting all servers with authentication enforced."""
     load = ("zk", "--factor", "0.02")
-    with own_lab("kerberos", ("zk", "--kerberos"), load, home=home, state_dir=new_state_dir()) as one:
+    with own_lab("kerberos", ("zk", "--kerberos"), load, home=home, state_dir=new_state_dir()) as lab:
         for host in HOSTS:
-            with config_file(one, host).open("a") as file:
+            with config_file(lab, host).open("a") as file:
                 file.write(ENFORCED)
-        done = against(one, "zk", "restart", "--yes", "-o", "json", home=home)
+        done = against(lab, "zk", "restart", "--yes", "-o", "json", home=home)
         assert done.returncode == 0, done.stdout + done.stderr
         assert done.json["data"]["done"] == len(HOSTS)
-        yield one
+        yield lab
 
 
 @pytest.fixture

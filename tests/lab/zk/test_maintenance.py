@@ -37,10 +37,10 @@ def restart(lab: Lab, *hosts: str) -> None:
 
 @contextmanager
 def configured(lab: Lab, old: str, new: str) -> Iterator[None]:
-    def replace(one: str, other: str) -> None:
+    def replace(before: str, after: str) -> None:
         for host in zk.HOSTS:
             file = zk.config_file(lab, host)
-            file.write_text(file.read_text().replace(one, other))
+            file.write_text(file.read_text().replace(before, after))
         restart(lab, *zk.HOSTS)
 
     replace(old, new)
@@ -199,4 +199,4 @@ def test_a_dead_host_does_not_block_purging_the_others(lab: Lab, bdops: Bdops, t
     (tmp_path / "inventory.yaml").write_text(yaml.safe_dump(content))
     done = bdops("-i", str(tmp_path / "inventory.yaml"), "zk", "purge", "--yes", "-o", "json")
     assert (done.returncode, done.json["status"], len(list(data.glob("snapshot.*")))) == (1, "failed", 3)
-    assert [one["name"] for one in done.json["data"]["left_out"]] == [f"{lab.name}/zk/{gone}"]
+    assert [server["name"] for server in done.json["data"]["left_out"]] == [f"{lab.name}/zk/{gone}"]

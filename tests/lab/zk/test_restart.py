@@ -74,7 +74,7 @@ class TestWrite:
         assert error_of(lambda: verify_write(gone, under="/", timeout_s=2)).code == "ZK_NO_SESSION"
 
 
-class TestLeftovers:
+class TestStaleProbes:
     def test_a_probe_of_a_live_session_is_found_and_can_be_removed(self, deployment: Deployment) -> None:
         driver = ZkDriver(deployment, SshPool())
         state = driver.read(timeout_s=10)
@@ -82,18 +82,18 @@ class TestLeftovers:
         with session(deployment.instances, timeout_s=10) as client:
             client.create(f"/{PREFIX}left", b"", ephemeral=True)
             owner = f"{client.client_id[0]:#x}"
-            (found,) = driver.stale_settings(state)
-            assert (found.object, found.value, found.fixable) == (f"/{PREFIX}left", f"session {owner}", True)
-            driver.clear(found)
+            (stale,) = driver.stale_settings(state)
+            assert (stale.object, stale.value, stale.fixable) == (f"/{PREFIX}left", f"session {owner}", True)
+            driver.clear(stale)
             assert driver.stale_settings(state) == ()
-            driver.clear(found)
+            driver.clear(stale)
 
     def test_unreadable_probes_are_reported_as_unknown(self, deployment: Deployment) -> None:
         settings = replace(deployment.settings.restart, probe_under="/no/such")
         driver = ZkDriver(with_settings(deployment, restart=settings), SshPool())
-        (found,) = driver.stale_settings(driver.read(timeout_s=10))
-        assert (found.value, found.fixable) == ("unknown", False)
-        assert "/no/such" in found.harm
+        (stale,) = driver.stale_settings(driver.read(timeout_s=10))
+        assert (stale.value, stale.fixable) == ("unknown", False)
+        assert "/no/such" in stale.harm
 
 
 class TestConfig:
@@ -159,14 +159,14 @@ def test_an_observer_goes_first_and_two_voters_only_when_that_is_accepted(
     voters = [h for h in zk.HOSTS if h != observer]
     section["roles"] = {"participant": {"hosts": voters}, "observer": {"hosts": [observer]}}
     (tmp_path / "inventory.yaml").write_text(yaml.safe_dump(inventory))
-    mine = {"BDOPS_INVENTORY": str(tmp_path / "inventory.yaml")}
-    config = bdops("zk", "config", "-o", "json", **mine).json
+    env = {"BDOPS_INVENTORY": str(tmp_path / "inventory.yaml")}
+    config = bdops("zk", "config", "-o", "json", **env).json
     assert (config["status"], config["data"]["voters"], config["data"]["observers"]) == ("ok", 2, 1)
-    assert bdops("zk", "can-stop", observer, **mine).returncode == 0
-    refused = bdops("zk", "restart", "--yes", **mine)
+    assert bdops("zk", "can-stop", observer, **env).returncode == 0
+    refused = bdops("zk", "restart", "--yes", **env)
     assert refused.returncode == 5
     assert "--accept-risk ZK_NO_SPARE" in refused.stderr
-    done = bdops("zk", "restart", "--yes", "--accept-risk", "ZK_NO_SPARE", "-o", "json", timeout_s=300, **mine)
+    done = bdops("zk", "restart", "--yes", "--accept-risk", "ZK_NO_SPARE", "-o", "json", timeout_s=300, **env)
     assert done.returncode == 0, done.stderr
     state = read_state(lab.deployment("zk"), timeout_s=10)
     assert ensemble.configured_members(state, "observer") == {f"{lab.name}/zk/{observer}"}

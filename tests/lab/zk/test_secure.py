@@ -27,8 +27,8 @@ APP = "/app"
 @pytest.fixture(scope="module")
 def secured(home: Path, new_state_dir, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Secured]:
     scratch = tmp_path_factory.mktemp("secured")
-    with secured_lab("zk", home=home, state_dir=new_state_dir(), scratch=scratch) as one:
-        yield one
+    with secured_lab("zk", home=home, state_dir=new_state_dir(), scratch=scratch) as lab:
+        yield lab
 
 
 @pytest.fixture

@@ -27,9 +27,9 @@ def nm(number: int) -> str:
 
 def changed(state: YarnState, reading: str, number: int, /, **fields: Any) -> YarnState:
     """Return the state with some fields changed in the first, second, ... item of a reading."""
-    those = list(getattr(state, reading))
-    those[number - 1] = replace(those[number - 1], **fields)
-    return replace(state, **{reading: tuple(those)})
+    items = list(getattr(state, reading))
+    items[number - 1] = replace(items[number - 1], **fields)
+    return replace(state, **{reading: tuple(items)})
 
 
 def with_setting(state: YarnState, reading: str, number: int, key: str, value: str) -> YarnState:

@@ -16,13 +16,13 @@ JOB_S = 600
 
 def containers(lab: Lab) -> dict[str, set[int]]:
     """The processes of each running container, by its working folder: `node3/container_..._000002`."""
-    found: dict[str, set[int]] = {}
+    pids: dict[str, set[int]] = {}
     for process in lab_processes(lab.folder):
         with suppress(OSError):
             folder = Path(f"/proc/{process.pid}/cwd").readlink()
             if folder.name.startswith("container_") and b"sleep 1000000" in _argv(process.pid):
-                found.setdefault(f"{folder.relative_to(lab.folder).parts[0]}/{folder.name}", set()).add(process.pid)
-    return found
+                pids.setdefault(f"{folder.relative_to(lab.folder).parts[0]}/{folder.name}", set()).add(process.pid)
+    return pids
 
 
 def _argv(pid: int) -> bytes:

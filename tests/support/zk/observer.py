@@ -110,8 +110,8 @@ class Client:
             self.zk.retry(self.zk.set, self.counter, value, version=self.writes)
         except BadVersionError:
             # The first try was carried out, and its answer lost with the connection.
-            found, stat = self.zk.retry(self.zk.get, self.counter)
-            if (found, stat.version) != (value, self.writes + 1):
+            data, stat = self.zk.retry(self.zk.get, self.counter)
+            if (data, stat.version) != (value, self.writes + 1):
                 raise
             self.resolved += 1
         self.writes += 1
@@ -119,9 +119,9 @@ class Client:
 
     def read(self) -> None:
         began = time.monotonic()
-        found, stat = self.zk.retry(self.zk.get, self.counter)
-        if int(found) != self.writes or stat.version != self.writes:
-            raise AssertionError(f"reads {found!r} version {stat.version} after {self.writes} acknowledged writes")
+        data, stat = self.zk.retry(self.zk.get, self.counter)
+        if int(data) != self.writes or stat.version != self.writes:
+            raise AssertionError(f"reads {data!r} version {stat.version} after {self.writes} acknowledged writes")
         self.reads += 1
         self.worst_read_ms = max(self.worst_read_ms, (time.monotonic() - began) * 1000)
 

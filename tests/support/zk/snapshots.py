@@ -16,14 +16,14 @@ from bdops.snapshots.record import SnapshotRecord
 
 
 def exported(nodes: list[Node], root: str = "/") -> tuple[str, Exported]:
-    told = Exported()
-    return b"".join(export_lines(nodes, root, "test", told)).decode(), told
+    totals = Exported()
+    return b"".join(export_lines(nodes, root, "test", totals)).decode(), totals
 
 
 ASKED = RequestInfo("anna", None, datetime(2026, 3, 1, 4, 5, 6, tzinfo=UTC))
 
 
-ONE = SnapshotRecord(
+RECORD = SnapshotRecord(
     id="one",
     destination="/backup",
     what=(),
@@ -78,14 +78,14 @@ ACLS = st.sampled_from([OPEN, (Acl(1, "ip", "10.0.0.1"),), (Acl(31, "digest", "a
 @st.composite
 def trees(draw: st.DrawFn) -> list[Node]:
     """Generate trees with parents before their children, and siblings in any order."""
-    found: list[Node] = []
+    nodes: list[Node] = []
 
     def grow(path: str, depth: int) -> None:
         data = draw(st.none() | st.binary(max_size=40))
-        found.append(node(path, data, draw(ACLS), draw(st.sampled_from([0, 0, 7])), draw(st.integers(1, 99))))
+        nodes.append(node(path, data, draw(ACLS), draw(st.sampled_from([0, 0, 7])), draw(st.integers(1, 99))))
         names = draw(st.lists(NAMES, unique=True, max_size=3)) if depth < 3 else []
         for name in names:
             grow(f"{path}/{name}", depth + 1)
 
     grow("", 0)
-    return found
+    return nodes

@@ -21,10 +21,10 @@ def record(id: str, status: Status = "complete", day: int = 1) -> SnapshotRecord
     return SnapshotRecord(id=id, destination="/d", what=(), taken_at=datetime(2026, 3, day, tzinfo=UTC), status=status)
 
 
-def read(one: SnapshotRecord) -> Mapping[str, Any]:
-    if one.id == "damaged":
+def read(snapshot: SnapshotRecord) -> Mapping[str, Any]:
+    if snapshot.id == "damaged":
         raise OperationFailed("a bit flipped")
-    if one.id == "away":
+    if snapshot.id == "away":
         raise ConfigError("the share is away")
     return {"size": 3}
 
@@ -44,14 +44,14 @@ def test_an_unreadable_snapshot_is_unknown_and_a_damaged_one_fails(records: list
 
 
 def test_verify_starts_with_the_newest_and_skips_bad_snapshots() -> None:
-    def never(one: SnapshotRecord) -> Mapping[str, Any]:
-        assert one.good
-        return read(one)
+    def never(snapshot: SnapshotRecord) -> Mapping[str, Any]:
+        assert snapshot.good
+        return read(snapshot)
 
-    found = verified_report([record("old"), record("new", day=3), record("none", "failed", day=2)], never)
-    rows = list(found.tables[0].rows)
+    report = verified_report([record("old"), record("new", day=3), record("none", "failed", day=2)], never)
+    rows = list(report.tables[0].rows)
     assert [(r["snapshot"], r["whole"]) for r in rows] == [("new", True), ("none", False), ("old", True)]
-    assert found.summary == "2 of 3 snapshots are intact"
+    assert report.summary == "2 of 3 snapshots are intact"
 
 
 @pytest.mark.parametrize("folder", ["libs", "lib", "."])
@@ -73,7 +73,7 @@ def test_a_restore_test_runs_the_jars_of_an_unpacked_server(
     assert Path(args.folder).parent == tmp_path / "state" / "drills"
 
 
-def test_a_list_says_where_it_looked() -> None:
+def test_a_list_names_its_destination() -> None:
     now = datetime(2026, 3, 2, tzinfo=UTC)
     assert records_report([], now, "/backups").tables[0].empty == "no snapshots in /backups"
     assert records_report([record("a")], now, "/backups").facts["destination"] == "/backups"

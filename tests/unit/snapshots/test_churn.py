@@ -13,7 +13,7 @@ from bdops.snapshots.loss_detection import MAX_UNCERTAIN, Measurement, Measureme
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, with_mark
 from bdops.snapshots.retention import parse_keep
-from tests.support.snapshot_repository import NOON, ONE, Saved
+from tests.support.snapshot_repository import NOON, RECORD, Saved
 
 TMP = Measurement("directory tmp", "files", 100, part=True)
 ROOT = Measurement("/data", "files", 100)
@@ -28,10 +28,10 @@ class Measured(Saved):
 
 
 def left_of(history: Iterable[Sequence[Measurement]], *, forget_deleted: bool = False) -> list[int]:
-    measures = {str(number): found for number, found in enumerate(history)}
+    measures = {str(number): measured for number, measured in enumerate(history)}
     records: dict[str, SnapshotRecord] = {}
     for id in measures:
-        records[id] = replace(ONE, id=id, taken_at=NOON + timedelta(hours=int(id)))
+        records[id] = replace(RECORD, id=id, taken_at=NOON + timedelta(hours=int(id)))
         repository = Measured(tuple(records.values()), measures=measures)
         plan = plan_prune(repository, "prod", parse_keep("1y"), min_good=1, match="*", forget_deleted=forget_deleted)
         for target in plan.marks:

@@ -33,9 +33,9 @@ CONTEXT: Any = None
 """Acts of a folder ask nothing of the engine."""
 
 
-def seen(act: Action, of: Step) -> bool:
-    assert act.progress is not None
-    return act.progress(None, of, {}).done
+def seen(action: Action, of: Step) -> bool:
+    assert action.progress is not None
+    return action.progress(None, of, {}).done
 
 
 def test_another_machine_reads_what_was_written(tmp_path: Path) -> None:
@@ -68,9 +68,9 @@ def test_a_file_that_is_gone_or_shorter_does_not_count(tmp_path: Path) -> None:
     file.write_bytes(b"some")
     assert not where.records()[0].good
     file.unlink()
-    found = where.records()[0]
-    assert not found.good
-    assert "gone" in str(found.error)
+    stored = where.records()[0]
+    assert not stored.good
+    assert "gone" in str(stored.error)
     assert not where.created("one").done
 
 
@@ -88,8 +88,8 @@ def test_a_damaged_record_is_an_unknown_snapshot(tmp_path: Path) -> None:
     where = folder(tmp_path)
     made(where)
     (where.folder / "one.json").write_text('{"bdops_backup": 1, "compo')
-    (found,) = where.records()
-    assert (found.id, found.status) == ("one", "unknown")
+    (stored,) = where.records()
+    assert (stored.id, stored.status) == ("one", "unknown")
 
 
 def test_a_write_that_fails_leaves_nothing(tmp_path: Path) -> None:
@@ -120,8 +120,8 @@ def test_marks_are_stored_and_read_back(tmp_path: Path) -> None:
         assert not seen(where.act(MARK), step(mark=mark))
         where.mark("one", mark)
         assert seen(where.act(MARK), step(mark=mark))
-    (found,) = where.records()
-    assert (found.hold, found.proved_at, found.proof) == ("audit", AT, "restored")
+    (stored,) = where.records()
+    assert (stored.hold, stored.proved_at, stored.proof) == ("audit", AT, "restored")
     where.mark("one", {"kind": "hold"})
     assert seen(where.act(MARK), step(mark={"kind": "hold"}))
     assert where.records()[0].proved_at == AT
@@ -190,15 +190,15 @@ def test_another_owners_snapshot_is_never_overwritten_or_discarded(component: st
     """Two clusters, or two components, share a directory and use the same snapshot name."""
     theirs = folder(tmp_path)
     made(theirs)
-    mine = SnapshotDirectory(theirs.folder, component, "test" if component == "kafka" else "prod")
+    ours = SnapshotDirectory(theirs.folder, component, "test" if component == "kafka" else "prod")
     before = {p.name: p.read_bytes() for p in theirs.folder.iterdir()}
-    for write in (lambda: mine.write_file("one.metadata", [b"mine"]), lambda: made(mine)):
+    for write in (lambda: ours.write_file("one.metadata", [b"mine"]), lambda: made(ours)):
         with pytest.raises(OperationFailed) as raised:
             write()
         assert raised.value.code == "NAME_TAKEN"
     with pytest.raises(OperationFailed):
-        mine.create(NEW, lambda asked: made(mine))
-    cancel = mine.creation(lambda *_: None).abandon
+        ours.create(NEW, lambda asked: made(ours))
+    cancel = ours.creation(lambda *_: None).abandon
     assert cancel is not None
     cancel(step())
     assert {p.name: p.read_bytes() for p in theirs.folder.iterdir()} == before
@@ -208,14 +208,14 @@ def test_restore_test_files_are_removed_when_it_or_its_job_ends(tmp_path: Path) 
     where = folder(tmp_path)
     server = {"folder": str(tmp_path / "drill"), "java": "java", "class_path": ""}
     drilled = replace(step(**server), acts=(RESTORE_TEST, COMPARE, MARK, CLEAN_UP))
-    act = where.act(CLEAN_UP)
-    assert act.abandon is not None
-    for end in (lambda: act.perform(drilled, CONTEXT), lambda: act.abandon(drilled)):
+    action = where.act(CLEAN_UP)
+    assert action.abandon is not None
+    for end in (lambda: action.perform(drilled, CONTEXT), lambda: action.abandon(drilled)):
         made(where)
         (tmp_path / "drill" / "data").mkdir(parents=True)
-        assert not seen(act, drilled)
+        assert not seen(action, drilled)
         end()
-        assert seen(act, drilled)
+        assert seen(action, drilled)
         assert where.existing("one")
 
 
@@ -257,12 +257,12 @@ def test_recording_damage_keeps_concurrent_marks(tmp_path: Path) -> None:
     ):
         with pytest.raises(type(error)), where.noting(of):
             raise error
-    (found,) = where.records()
-    assert found.good, "none of this is damage, or it is another's"
+    (stored,) = where.records()
+    assert stored.good, "none of this is damage, or it is another's"
     with pytest.raises(OperationFailed), where.noting(record):
         raise damaged
-    (found,) = where.records()
-    assert (found.good, found.error, found.hold) == (False, "a bit flipped", "audit")
+    (stored,) = where.records()
+    assert (stored.good, stored.error, stored.hold) == (False, "a bit flipped", "audit")
 
 
 def test_a_partial_read_is_still_checked_against_the_digest(tmp_path: Path) -> None:
@@ -295,15 +295,15 @@ def test_an_intended_snapshot_is_recorded_and_a_resume_creates_it(tmp_path: Path
 
     with pytest.raises(Unreachable):
         where.create(NEW, fails)
-    (found,) = where.records()
-    assert (found.status, found.error, found.by) == ("failed", "no server serves", "ops")
+    (stored,) = where.records()
+    assert (stored.status, stored.error, stored.by) == ("failed", "no server serves", "ops")
     assert not where.created("one").done
     made_now = where.create(NEW, lambda asked: made(where, by=asked.by))
     assert where.created("one").done
     assert where.existing("one") == made_now
 
 
-def vault_with_one(component: str, path: Path, content: bytes) -> Any:
+def repository_with_snapshot(component: str, path: Path, content: bytes) -> Any:
     deployment = Deployment(cluster="prod", component=component, instances=(), settings=None)
     repository: Any = (KafkaRepository if component == "kafka" else ImageRepository).of(path / "backups", deployment)
     made(repository.files, data=content, suffix=settings(component).snapshot_files[0])
@@ -313,19 +313,19 @@ def vault_with_one(component: str, path: Path, content: bytes) -> Any:
 @pytest.mark.parametrize("component", ["kafka", "hdfs"])
 @pytest.mark.parametrize("written", [b"no backup", b"other bytes than were written"])
 def test_damage_found_by_a_repository_is_recorded(component: str, written: bytes, tmp_path: Path) -> None:
-    repository = vault_with_one(component, tmp_path, b"no backup".ljust(len(written)))
+    repository = repository_with_snapshot(component, tmp_path, b"no backup".ljust(len(written)))
     (record,) = repository.files.records()
     assert record.good
     repository.files.file_of(record).write_bytes(written)
     with pytest.raises(OperationFailed) as raised:
         repository.load(record) if component == "kafka" else repository.verify(record, NO_PROGRESS)
     assert raised.value.code == "BACKUP_DAMAGED"
-    (found,) = repository.files.records()
-    assert (found.good, found.error) == (False, raised.value.message)
+    (stored,) = repository.files.records()
+    assert (stored.good, stored.error) == (False, raised.value.message)
 
 
 def test_a_record_of_a_newer_bdops_is_not_damage(tmp_path: Path) -> None:
-    repository = vault_with_one("kafka", tmp_path, b'{"bdops_kafka_metadata": 99}')
+    repository = repository_with_snapshot("kafka", tmp_path, b'{"bdops_kafka_metadata": 99}')
     (record,) = repository.records()
     with pytest.raises(ConfigError, match="version 99"):
         repository.load(record)
@@ -349,7 +349,7 @@ def test_a_failed_restore_test_is_recorded_until_one_passes(tmp_path: Path) -> N
     def differ(step: Step, context: object) -> None:
         raise OperationFailed("it differs")
 
-    repository = vault_with_one("hdfs", tmp_path, b"ten bytes.")
+    repository = repository_with_snapshot("hdfs", tmp_path, b"ten bytes.")
     (server := tmp_path / "server").mkdir()
     context: Any = SimpleNamespace(say=print)
     with pytest.raises(FailedCleanly):
@@ -364,13 +364,13 @@ def test_a_missing_directory_is_not_reported_as_intact(tmp_path: Path) -> None:
     assert verification_report(folder(tmp_path), None, lambda record: {}, ()).status == "unknown"
 
 
-@pytest.mark.parametrize(("size", "hold", "is_told"), [(5, None, False), (4, None, True), (4, "audit", False)])
-def test_the_last_image_before_a_loss_is_held(size: int, hold: str | None, is_told: bool, tmp_path: Path) -> None:
-    repository = vault_with_one("hdfs", tmp_path, b"ten bytes.")
+@pytest.mark.parametrize(("size", "hold", "is_reported"), [(5, None, False), (4, None, True), (4, "audit", False)])
+def test_the_last_image_before_a_loss_is_held(size: int, hold: str | None, is_reported: bool, tmp_path: Path) -> None:
+    repository = repository_with_snapshot("hdfs", tmp_path, b"ten bytes.")
     repository.files.mark("one", {"kind": "hold", "reason": hold})
     made(repository.files, "two", b"x" * size, ".fsimage", by="ops")
     repository.files.write(replace(repository.files.existing("one"), by="ops"))
-    said: list[str] = []
-    hold_before_losses(repository, said.append)
-    fall = "the last snapshot before a loss: the snapshot has 10 bytes in one, and 4 in two" if is_told else None
-    assert (bool(said), repository.files.existing("one").hold) == (is_told, hold or fall)
+    messages: list[str] = []
+    hold_before_losses(repository, messages.append)
+    fall = "the last snapshot before a loss: the snapshot has 10 bytes in one, and 4 in two" if is_reported else None
+    assert (bool(messages), repository.files.existing("one").hold) == (is_reported, hold or fall)

@@ -78,7 +78,7 @@ def is_killed(work: Work, where: SnapshotDirectory, at: int) -> bool:
         (remove_on_a_full_disk, remove, [[]]),
     ],
 )
-def test_no_leftovers_remain_after_a_kill(first: Work, then: Work, ends: list[list[str]], tmp_path: Path) -> None:
+def test_no_temporary_files_remain_after_a_kill(first: Work, then: Work, ends: list[list[str]], tmp_path: Path) -> None:
     for at in count():
         where = folder(tmp_path / str(at))
         made(where, "other" if first is create else "one")

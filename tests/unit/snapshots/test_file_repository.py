@@ -28,8 +28,8 @@ def repository(tmp_path: Path) -> HiveRepository:
 
 
 def fates(repository: HiveRepository) -> dict[str, bool]:
-    found = plan_prune(repository, "prod", parse_keep("1d"), min_good=1, match=None, forget_deleted=False)
-    return {fate.snapshot.id: fate.stays for fate in found.fates}
+    plan = plan_prune(repository, "prod", parse_keep("1d"), min_good=1, match=None, forget_deleted=False)
+    return {fate.snapshot.id: fate.stays for fate in plan.fates}
 
 
 def test_an_intact_snapshot_is_not_deleted_in_favor_of_a_damaged_one(repository: HiveRepository) -> None:

@@ -12,7 +12,7 @@ import pytest
 from bdops.errors import OperationFailed, Refused, StateUnknown
 from bdops.snapshots.record import SnapshotRecord, newest_good
 from bdops.snapshots.restore_tests import unresolved_failure
-from tests.support.snapshot_records import Shelf, TableVault
+from tests.support.snapshot_records import Shelf, TableRepository
 
 
 @pytest.fixture
@@ -179,7 +179,7 @@ def test_a_plan_of_an_older_bdops_does_not_delete_the_last_snapshot_before_a_los
 
 
 def test_nothing_is_deleted_for_a_snapshot_that_cannot_be_confirmed(shelf: Shelf) -> None:
-    class OutOfReach(TableVault):
+    class OutOfReach(TableRepository):
         def confirm(self, record: SnapshotRecord) -> None:
             raise StateUnknown("no access")
 

@@ -21,7 +21,7 @@ from bdops.components.flink.snapshots.presence import require_present
 from bdops.components.hdfs.snapshots import catalogue
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
 from bdops.components.hive.snapshots.repository import HiveRepository
-from bdops.components.kafka.snapshots import repository as kafka_vault
+from bdops.components.kafka.snapshots import repository as kafka_repository
 from bdops.components.kafka.snapshots.content import Metadata
 from bdops.components.kafka.snapshots.planning import restore_test as kafka_drill
 from bdops.core.model import Deployment
@@ -32,7 +32,7 @@ from bdops.snapshots.loss_detection import drops
 from bdops.snapshots.record import SnapshotRecord, newest_good
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
-ONE = SnapshotRecord(id="one", destination="backups", what=(), taken_at=NOON, status="complete")
+RECORD = SnapshotRecord(id="one", destination="backups", what=(), taken_at=NOON, status="complete")
 ROOT = SnapshotRoot(path="/data", inode=1, snapshots=2, limit=100)
 
 
@@ -42,7 +42,7 @@ def listed(name: str, ours: dict[str, Any]) -> dict[str, Any]:
 
 def test_the_document_counts_of_many_indices_fit_into_marks() -> None:
     documents = {f"logs-{number}": number**4 for number in range(300)}
-    record = replace(ONE, id="s" * 255, what=tuple(documents))
+    record = replace(RECORD, id="s" * 255, what=tuple(documents))
     live = {name: LiveIndex(uuid=name, history=None, closed=False, shards=1) for name in documents}
     marks = [{"of": record.id, **mark} for mark in es_census.contents_marks(record, 1, live, documents)]
     assert max(len(json.dumps({"bdops": mark})) for mark in marks) < 1024
@@ -56,7 +56,9 @@ def test_a_snapshot_from_just_before_a_recreation_does_not_replace_its_predecess
     gap_s: float, kept: set[str]
 ) -> None:
     offsets = {"a": -60, "b": -gap_s, "c": 60}
-    records = [replace(ONE, id=id, what=("ledger",), taken_at=NOON + timedelta(seconds=s)) for id, s in offsets.items()]
+    records = [
+        replace(RECORD, id=id, what=("ledger",), taken_at=NOON + timedelta(seconds=s)) for id, s in offsets.items()
+    ]
     live = {"ledger": LiveIndex(uuid="new", history=None, closed=False, shards=1, created_at=NOON)}
     assert {drop.snapshot for drop in drops(es_census.measure_snapshots(records, {}, live))} == kept
 
@@ -65,7 +67,7 @@ def test_a_snapshot_from_just_before_a_recreation_does_not_replace_its_predecess
     ("then", "now", "refilled"), [(0, 60, True), (500, 540, False), (500, 560, True), (500, 40, False)]
 )
 def test_an_index_is_refilled_if_half_of_its_documents_were_deleted(then: int, now: int, refilled: bool) -> None:
-    old, new = (replace(ONE, id=id, what=("orders",)) for id in ("a", "b"))
+    old, new = (replace(RECORD, id=id, what=("orders",)) for id in ("a", "b"))
     answer: dict[str, Any] = {"snapshots": []}
     for record, deletes in ((old, then), (new, now)):
         marks = [*es_census.deletes_marks(record, [old], answer, {"orders": deletes})]
@@ -78,8 +80,8 @@ def test_an_index_is_refilled_if_half_of_its_documents_were_deleted(then: int, n
 
 def test_an_elasticsearch_snapshot_with_a_mark_of_a_later_format_is_unknown() -> None:
     mark = listed(snapshot_records.mark_name("one", "lock", NOON), {"version": 2})
-    found = snapshot_records.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})
-    assert [record.status for record in found] == ["unknown", "complete"]
+    result = snapshot_records.records("backups", {"snapshots": [listed("one", {}), listed("two", {}), mark]})
+    assert [record.status for record in result] == ["unknown", "complete"]
 
 
 @pytest.mark.parametrize("noted", [False, True])
@@ -104,13 +106,13 @@ def test_a_kafka_topic_is_lost_only_if_all_topics_were_read(unread: dict[str, st
         return Metadata(cluster="prod", cluster_id="1", taken_at=NOON, parts={"topics": topics})
 
     before, after = metadata("orders", "audit"), replace(metadata("audit", "new"), unread=unread)
-    found = drops({"before": kafka_vault.census(before), "after": kafka_vault.census(after)})
-    assert {drop.object for drop in found if drop.definite} == lost
+    result = drops({"before": kafka_repository.census(before), "after": kafka_repository.census(after)})
+    assert {drop.object for drop in result if drop.definite} == lost
 
 
 def test_a_dropped_hive_database_shows_in_records_that_only_count_rows(tmp_path: Path) -> None:
     repository = HiveRepository.of(tmp_path, Deployment(cluster="prod", component="hive", instances=(), settings=None))
-    records = [replace(ONE, id=f"with-{n}", state={"rows": {"DBS": n, "TBLS": 1000}}) for n in (50, 49)]
+    records = [replace(RECORD, id=f"with-{n}", state={"rows": {"DBS": n, "TBLS": 1000}}) for n in (50, 49)]
     assert [(drop.snapshot, drop.definite) for drop in drops(repository.census(records))] == [("with-50", True)]
 
 
@@ -143,7 +145,7 @@ def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -
         "kept": {"same": same, "grown": replace(same, count=5), "large": large, "rewritten": same, ".own": first},
     }
     files["kept"]["unknown"] = same
-    records = [replace(ONE, id=id, what=tuple(files["kept"])) for id in files]
+    records = [replace(RECORD, id=id, what=tuple(files["kept"])) for id in files]
     tests = restore_tests(reliances(records, {"old", "middle"}, ()), lambda record: files[record.id], NOON)
     assert [(test.args["id"], test.args["indices"]) for test in tests] == [
         ("kept", ["grown"]), ("kept", ["large"]), ("kept", ["rewritten", "unknown"])
@@ -152,12 +154,12 @@ def test_an_elasticsearch_prune_restores_only_changed_indices_and_in_batches() -
 
 @pytest.mark.parametrize(("topic", "cleared"), [("orders", False), ("*", True), (None, True)])
 def test_a_kafka_restore_test_of_some_topics_clears_no_failure(tmp_path: Path, topic: str, cleared: bool) -> None:
-    repository = kafka_vault.KafkaRepository.of(
+    repository = kafka_repository.KafkaRepository.of(
         tmp_path, Deployment(cluster="c", component="kafka", instances=(), settings=None)
     )
     topics = {name: {"id": name, "configs": {}, "internal": False, "partitions": ()} for name in ("orders", "audit")}
     metadata = Metadata(cluster="c", cluster_id="1", taken_at=NOON, parts={"topics": topics})
-    repository.files.write(replace(repository._write(ONE, metadata, 0), failed_drill="audit differs"))
+    repository.files.write(replace(repository._write(RECORD, metadata, 0), failed_drill="audit differs"))
     server = TempServerArgs(id="one", destination=repository.destination, java="", class_path="", folder="")
     (target,) = kafka_drill(repository, "one", topic, NOON, lambda record: server).targets
     repository.mark("one", target.args["mark"])

@@ -12,28 +12,28 @@ from bdops.snapshots.planning import RequestInfo, create, of_age, plan_hold, pla
 from bdops.snapshots.record import SnapshotRecord
 from bdops.snapshots.reports import pruning_report
 from bdops.snapshots.retention import parse_keep
-from tests.support.snapshot_repository import NOON, ONE, Saved
+from tests.support.snapshot_repository import NOON, RECORD, Saved
 
 ASKED = RequestInfo("anna", "before the move", NOON)
 
 
 def aged(**days: int) -> tuple[SnapshotRecord, ...]:
-    return tuple(replace(ONE, id=id, by="anna", taken_at=NOON - timedelta(days=d)) for id, d in days.items())
+    return tuple(replace(RECORD, id=id, by="anna", taken_at=NOON - timedelta(days=d)) for id, d in days.items())
 
 
 def test_a_new_snapshot_records_the_request_and_needs_an_unused_name() -> None:
-    (target,) = create(Saved((ONE,)), ASKED.dated("prod"), ASKED, "all to").targets
+    (target,) = create(Saved((RECORD,)), ASKED.dated("prod"), ASKED, "all to").targets
     assert target.name == "prod-20261126-120000"
     assert target.note == "all to s3"
     assert target.args == {
         "by": "anna", "reason": "before the move", "id": target.name, "destination": "s3", "hold": None
     }  # fmt: skip
     with pytest.raises(Refused):
-        create(Saved((ONE,)), ONE.id, ASKED, "all to")
+        create(Saved((RECORD,)), RECORD.id, ASKED, "all to")
 
 
 def test_a_hold_has_a_reason_and_a_release_clears_it() -> None:
-    held, released = (plan_hold(Saved((ONE,)), "prod", reason).targets[0] for reason in ("audit", None))
+    held, released = (plan_hold(Saved((RECORD,)), "prod", reason).targets[0] for reason in ("audit", None))
     assert held.args["mark"] == {"kind": "hold", "reason": "audit"}
     assert released.args["mark"] == {"kind": "hold"}
 
@@ -53,12 +53,12 @@ def test_ages_are_limits_on_both_sides() -> None:
 
 
 def test_a_prune_ignores_foreign_snapshots_unless_they_are_named() -> None:
-    known = (*aged(new=0, old=1, older=2), replace(ONE, id="curator-1", taken_at=NOON - timedelta(days=3)))
+    known = (*aged(new=0, old=1, older=2), replace(RECORD, id="curator-1", taken_at=NOON - timedelta(days=3)))
     rule = parse_keep("1d")
-    found = plan_prune(Saved(known), "prod", rule, min_good=1, match=None, forget_deleted=False)
-    assert (found.going, found.others) == (2, 1)
-    assert [t.name for t in found.proposal("s3").targets] == ["older", "old"]
-    report = pruning_report(found)
+    plan = plan_prune(Saved(known), "prod", rule, min_good=1, match=None, forget_deleted=False)
+    assert (plan.going, plan.others) == (2, 1)
+    assert [t.name for t in plan.proposal("s3").targets] == ["older", "old"]
+    report = pruning_report(plan)
     assert report.summary == "2 of 3 snapshots will be deleted"
     assert "1 that bdops did not make" in report.facts["left alone"]
     named = plan_prune(Saved(known), "prod", rule, min_good=1, match="*", forget_deleted=False)

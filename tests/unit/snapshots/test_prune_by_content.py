@@ -12,7 +12,7 @@ from bdops.components.zk.snapshots.repository import MANY, WHAT_MAX, TopLevelZno
 from bdops.snapshots.planning import plan_prune
 from bdops.snapshots.record import SnapshotRecord, left_out_since
 from bdops.snapshots.retention import parse_keep
-from tests.support.snapshot_repository import NOON, ONE, Saved
+from tests.support.snapshot_repository import NOON, RECORD, Saved
 
 TENANTS = [f"/tenant-{n}" for n in range(WHAT_MAX + 5)]
 
@@ -25,15 +25,15 @@ class OfAll(Saved):
 
 
 def staying(*records: SnapshotRecord, forget_deleted: bool = False) -> list[str]:
-    found = plan_prune(OfAll(records), "prod", parse_keep("1d"), min_good=1, match="*", forget_deleted=forget_deleted)
-    return [f.snapshot.id for f in found.fates if f.stays]
+    plan = plan_prune(OfAll(records), "prod", parse_keep("1d"), min_good=1, match="*", forget_deleted=forget_deleted)
+    return [f.snapshot.id for f in plan.fates if f.stays]
 
 
 def tree(days: int, names: Iterable[str]) -> SnapshotRecord:
     top = TopLevelZnodes()
     for name in names:
         top.add(name)
-    return replace(ONE, id=f"day{days}", taken_at=NOON - timedelta(days=days), what=top.what, state=top.state)
+    return replace(RECORD, id=f"day{days}", taken_at=NOON - timedelta(days=days), what=top.what, state=top.state)
 
 
 def directory(path: str, **days: int) -> tuple[SnapshotRecord, ...]:

@@ -18,10 +18,10 @@ def test_only_a_prune_without_space_suggests_skipping_its_test(args: dict[str, A
     def restore(step: Step, context: object) -> None:
         raise OperationFailed("no node may take it", code="RESTORE_NOT_ALLOCATED")
 
-    act = restore_tests.recording_failures(
+    action = restore_tests.recording_failures(
         Action(restore), lambda id, mark: pytest.fail("marked"), lambda step, context: None
     )
     step = Step(id="1", component="es", name="n1", acts=(), args={"id": "n1", "destination": "backups", **args})
     with pytest.raises(FailedCleanly) as failure:
-        act.perform(step, CONTEXT)
+        action.perform(step, CONTEXT)
     assert ("--accept-risk KEPT_SNAPSHOT_UNCONFIRMED" in (failure.value.hint or "")) is is_prune

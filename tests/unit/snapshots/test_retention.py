@@ -21,9 +21,9 @@ backups = st.lists(
     st.tuples(moments, st.booleans(), st.booleans(), st.sampled_from([None, None, None, "audit"]), contents),
     max_size=60,
 ).map(
-    lambda found: [
+    lambda rows: [
         Candidate(id=f"b{n}", taken_at=at, good=good, proved=good and proved, hold=hold, content=content)
-        for n, (at, good, proved, hold, content) in enumerate(found)
+        for n, (at, good, proved, hold, content) in enumerate(rows)
     ]
 )
 keeps = st.dictionaries(st.sampled_from(list(UNITS)), st.integers(1, 12), min_size=1).map(
@@ -32,10 +32,10 @@ keeps = st.dictionaries(st.sampled_from(list(UNITS)), st.integers(1, 12), min_si
 
 
 @given(backups, keeps, st.integers(0, 8), contents)
-def test_every_item_of_a_good_snapshot_survives_a_prune(found, keep, min_good, gone) -> None:  # type: ignore[no-untyped-def]
-    staying = [f.snapshot for f in decide(found, keep, min_good=min_good, zone=BERLIN, gone=gone) if f.stays]
-    for thing in frozenset[str]().union(*(b.content for b in found)):
-        having = [b for b in found if thing in b.content]
+def test_every_item_of_a_good_snapshot_survives_a_prune(candidates, keep, min_good, gone) -> None:  # type: ignore[no-untyped-def]
+    staying = [f.snapshot for f in decide(candidates, keep, min_good=min_good, zone=BERLIN, gone=gone) if f.stays]
+    for thing in frozenset[str]().union(*(b.content for b in candidates)):
+        having = [b for b in candidates if thing in b.content]
         good = [b for b in having if b.good]
         newest = max(good or having, key=lambda b: (b.taken_at, b.id))
         assert newest in staying, "the newest copy; where none is good, of those that are not"
@@ -44,17 +44,19 @@ def test_every_item_of_a_good_snapshot_survives_a_prune(found, keep, min_good, g
 
 
 @given(backups, keeps, st.integers(0, 8), contents, st.randoms())
-def test_retention_keeps_the_minimum_and_is_stable_and_order_independent(found, keep, min_good, gone, random) -> None:  # type: ignore[no-untyped-def]
-    fates = decide(found, keep, min_good=min_good, zone=BERLIN, gone=gone)
+def test_retention_keeps_the_minimum_and_is_stable_and_order_independent(
+    candidates, keep, min_good, gone, random
+) -> None:  # type: ignore[no-untyped-def]
+    fates = decide(candidates, keep, min_good=min_good, zone=BERLIN, gone=gone)
     staying = [f.snapshot for f in fates if f.stays]
-    good = [b for b in found if b.good]
+    good = [b for b in candidates if b.good]
     assert sum(b.good for b in staying) >= min(min_good, len(good))
-    assert {b.id for b in found if b.hold} <= {b.id for b in staying}
+    assert {b.id for b in candidates if b.hold} <= {b.id for b in staying}
     if good:
         assert max(good, key=lambda b: (b.taken_at, b.id)) in staying
     if proved := [b for b in good if b.proved]:
         assert max(proved, key=lambda b: (b.taken_at, b.id)) in staying
-    shuffled = list(found)
+    shuffled = list(candidates)
     random.shuffle(shuffled)
     assert decide(shuffled, keep, min_good=min_good, zone=BERLIN, gone=gone) == fates
     again = decide(staying, keep, min_good=min_good, zone=BERLIN, gone=gone)
@@ -63,15 +65,15 @@ def test_retention_keeps_the_minimum_and_is_stable_and_order_independent(found, 
 
 
 @given(backups, keeps)
-def test_every_unit_keeps_one_of_each_of_its_last_buckets(found, keep) -> None:  # type: ignore[no-untyped-def]
-    staying = {f.snapshot.id for f in decide(found, keep, min_good=0, zone=BERLIN) if f.stays}
+def test_every_unit_keeps_one_of_each_of_its_last_buckets(candidates, keep) -> None:  # type: ignore[no-untyped-def]
+    staying = {f.snapshot.id for f in decide(candidates, keep, min_good=0, zone=BERLIN) if f.stays}
     for unit, count in keep.counts.items():
         bucket = UNITS[unit][1]
         buckets: dict[object, list[Candidate]] = {}
-        for snapshot in sorted((b for b in found if b.good), key=lambda b: b.taken_at, reverse=True):
+        for snapshot in sorted((b for b in candidates if b.good), key=lambda b: b.taken_at, reverse=True):
             buckets.setdefault(bucket(snapshot.taken_at.astimezone(BERLIN)), []).append(snapshot)
-        for mine in list(buckets.values())[:count]:
-            assert staying & {b.id for b in mine}
+        for bucket_members in list(buckets.values())[:count]:
+            assert staying & {b.id for b in bucket_members}
 
 
 def test_three_small_snapshots_do_not_replace_the_full_one() -> None:
@@ -80,15 +82,15 @@ def test_three_small_snapshots_do_not_replace_the_full_one() -> None:
     def of(id: str, day: int, *content: str) -> Candidate:
         return Candidate(id=id, taken_at=datetime(2026, 12, day, 12, tzinfo=UTC), good=True, content=frozenset(content))
 
-    found = [
+    candidates = [
         *(of(f"full-{n}", n, "customers", "orders") for n in (1, 2, 3)),
         *(of(f"customers-{n}", n, "customers") for n in (4, 5, 6)),
     ]
-    fates = {f.snapshot.id: f for f in decide(found, parse_keep("2d"), min_good=1, zone=BERLIN)}
+    fates = {f.snapshot.id: f for f in decide(candidates, parse_keep("2d"), min_good=1, zone=BERLIN)}
     assert [id for id, f in fates.items() if f.stays] == ["customers-6", "customers-5", "full-3", "full-2"]
     assert fates["full-3"].reasons == ("the newest good one with orders",)
     assert fates["full-2"].reasons == ("day 2 of 2 with orders",)
-    deleted = {f.snapshot.id: f for f in decide(found, parse_keep("2d"), min_good=1, zone=BERLIN, gone={"orders"})}
+    deleted = {f.snapshot.id: f for f in decide(candidates, parse_keep("2d"), min_good=1, zone=BERLIN, gone={"orders"})}
     assert [id for id, f in deleted.items() if f.stays] == ["customers-6", "customers-5", "full-3"]
     assert deleted["full-3"].reasons == ("the newest good one with orders, deleted since",)
 
@@ -97,8 +99,8 @@ def hourly(first: datetime, count: int) -> list[Candidate]:
     return [Candidate(id=f"{n:03}", taken_at=first + timedelta(hours=n), good=True) for n in range(count)]
 
 
-def kept(found: list[Candidate], keep: str, min_good: int = 0) -> list[str]:
-    return [f.snapshot.id for f in decide(found, parse_keep(keep), min_good=min_good, zone=BERLIN) if f.stays]
+def kept(candidates: list[Candidate], keep: str, min_good: int = 0) -> list[str]:
+    return [f.snapshot.id for f in decide(candidates, parse_keep(keep), min_good=min_good, zone=BERLIN) if f.stays]
 
 
 def test_daylight_saving_repeats_one_hour_and_skips_another() -> None:
@@ -152,19 +154,20 @@ def test_years_of_iso_weeks_and_of_the_calendar_differ() -> None:
 
 
 def test_a_bad_snapshot_never_counts_and_is_deleted_once_a_good_one_is_newer() -> None:
-    found = hourly(datetime(2026, 6, 1, tzinfo=UTC), 3)
+    candidates = hourly(datetime(2026, 6, 1, tzinfo=UTC), 3)
     bad = [
-        Candidate(id=f"bad{n}", taken_at=b.taken_at + timedelta(minutes=30), good=False) for n, b in enumerate(found)
+        Candidate(id=f"bad{n}", taken_at=b.taken_at + timedelta(minutes=30), good=False)
+        for n, b in enumerate(candidates)
     ]
-    assert kept([*found, *bad], "1h") == ["bad2", "002"]
-    assert kept([*found, *bad], "1h", min_good=3) == ["bad2", "002", "001", "000"]
+    assert kept([*candidates, *bad], "1h") == ["bad2", "002"]
+    assert kept([*candidates, *bad], "1h", min_good=3) == ["bad2", "002", "001", "000"]
     assert kept(bad, "1h") == ["bad2", "bad1", "bad0"]
 
 
 def test_held_tested_and_needed_snapshots_stay() -> None:
     old, proved, held, needed, newest = hourly(datetime(2026, 6, 1, tzinfo=UTC), 5)
-    found = [old, replace(proved, proved=True), replace(held, hold="audit"), replace(needed, needed="004"), newest]
-    assert kept(found, "1h") == ["004", "003", "002", "001"]
+    candidates = [old, replace(proved, proved=True), replace(held, hold="audit"), replace(needed, needed="004"), newest]
+    assert kept(candidates, "1h") == ["004", "003", "002", "001"]
 
 
 def test_a_bad_snapshot_is_not_the_newest_of_its_index() -> None:

@@ -17,7 +17,7 @@ import pytest
 from bdops.errors import OperationFailed, Refused
 from bdops.snapshots.directory import FILE
 from bdops.snapshots.pre_restore import pre_restore_reason
-from tests.support.snapshot_records import OpaqueRepository, Shelf, TableVault
+from tests.support.snapshot_records import OpaqueRepository, Shelf, TableRepository
 
 SEEDS, STEPS = int(os.environ.get("BDOPS_TEST_SEEDS", "6")), 50
 
@@ -28,7 +28,7 @@ class Machine:
     A snapshot follows each loss before any write does: bdops compares amounts, and cannot see a loss that is refilled.
     """
 
-    def __init__(self, path: Path, seed: int, kind: type[TableVault]) -> None:
+    def __init__(self, path: Path, seed: int, kind: type[TableRepository]) -> None:
         self.shelf, self.random, self.numbers = Shelf(path, kind), random.Random(seed), count()
         self.tables: dict[str, tuple[str, list[int]]] = {}
         self.restorable: dict[str, set[int]] = {}
@@ -162,7 +162,7 @@ class Machine:
             self.shelf.run(plan.proposal(str(self.shelf.path)).targets)
         left = self.shelf.names()
         self.deleted += len(names - left)
-        self.restorable = {name: found for name, found in self.restorable.items() if name in left}
+        self.restorable = {name: contents for name, contents in self.restorable.items() if name in left}
         assert self.must_stay <= left
         assert rows - self.released <= self.rows()
 
@@ -178,7 +178,7 @@ class Machine:
 
 @pytest.mark.parametrize("seed", range(SEEDS))
 def test_the_last_restorable_copy_is_never_deleted(seed: int, tmp_path: Path) -> None:
-    machine = Machine(tmp_path, seed, OpaqueRepository if seed % 2 else TableVault)
+    machine = Machine(tmp_path, seed, OpaqueRepository if seed % 2 else TableRepository)
     for _ in range(STEPS):
         machine.step()
     machine.verify()

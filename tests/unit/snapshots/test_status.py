@@ -50,18 +50,20 @@ of_each = pytest.mark.parametrize("name", STATES)
 )
 def test_the_status_gives_the_expected_severities(name: str, backups: SnapshotStatus, expected: list[str]) -> None:
     state = STATES[name](cluster="prod", taken_at=AT, backups=backups)
-    found = {r.code: r.severity.value for r in run_checks(component(name).checks, state, component=name)}
-    assert [found[f"{name.upper()}_BACKUP_{code}"] for code in ("AGE", "FAILED", "PROVED_AGE")] == expected
+    result = {r.code: r.severity.value for r in run_checks(component(name).checks, state, component=name)}
+    assert [result[f"{name.upper()}_BACKUP_{code}"] for code in ("AGE", "FAILED", "PROVED_AGE")] == expected
 
 
 @of_each
 def test_the_status_is_read_from_the_inventorys_directory(name: str, tmp_path: Path) -> None:
-    def standing(path: Path | None) -> SnapshotStatus:
-        mine = settings(name).type(snapshot_dir=str(path) if path else None, snapshot_max_age_h=5)
-        return read_snapshots(Deployment(cluster="prod", component=name, instances=(), settings=mine), timeout_s=20)
+    def read_current(path: Path | None) -> SnapshotStatus:
+        configured = settings(name).type(snapshot_dir=str(path) if path else None, snapshot_max_age_h=5)
+        return read_snapshots(
+            Deployment(cluster="prod", component=name, instances=(), settings=configured), timeout_s=20
+        )
 
-    assert standing(None) == SnapshotStatus()
-    assert standing(tmp_path / "none").newest is None
+    assert read_current(None) == SnapshotStatus()
+    assert read_current(tmp_path / "none").newest is None
     folder = SnapshotDirectory(tmp_path / "backups", name, "prod")
     for id, status, hours in (("old", "complete", 9), ("new", "complete", 5), ("bad", "failed", 1)):
         size, digest = folder.write_file(f"{id}.data", [b"x"])
@@ -78,29 +80,31 @@ def test_the_status_is_read_from_the_inventorys_directory(name: str, tmp_path: P
                 state={FILE: f"{id}.data", SHA256: digest},
             )
         )
-    found = standing(folder.folder)
-    assert (found.good, found.newest, found.newest_at) == (2, "new", AT - timedelta(hours=5))
-    assert (found.proved_at, found.failed, found.max_age_h) == (AT, "bad: no space", 5)
+    result = read_current(folder.folder)
+    assert (result.good, result.newest, result.newest_at) == (2, "new", AT - timedelta(hours=5))
+    assert (result.proved_at, result.failed, result.max_age_h) == (AT, "bad: no space", 5)
     (folder.folder / "bad.json").unlink()
     folder.write(replace(folder.existing("new"), failed_drill="it differs"))
-    assert standing(folder.folder).failed == "the restore test of new failed: it differs"
+    assert read_current(folder.folder).failed == "the restore test of new failed: it differs"
     for what, failed in ((("a",), "new: it lacks some"), (("a", "b"), None)):
         new = folder.existing("new")
         folder.write(
             replace(new, failed_drill=None, what=what, error="it lacks some", state={**new.state, IN_PART: ["a"]})
         )
-        assert standing(folder.folder).failed == failed
+        assert read_current(folder.folder).failed == failed
     (folder.folder / "new.data").unlink()
-    gone = standing(folder.folder)
+    gone = read_current(folder.folder)
     assert (gone.newest, gone.failed) == ("old", "new: its file new.data is gone")
     (tmp_path / "file").write_text("")
-    assert "Not a directory" in (standing(tmp_path / "file").error or "")
+    assert "Not a directory" in (read_current(tmp_path / "file").error or "")
 
 
 def test_an_image_is_as_old_as_its_checkpoint_and_the_last_is_the_latest_made(tmp_path: Path) -> None:
-    def standing() -> SnapshotStatus:
-        mine = settings("hdfs").type(image_dir=str(tmp_path), image_max_age_h=5, backup_proved_max_age_d=7)
-        return image_snapshots(Deployment(cluster="prod", component="hdfs", instances=(), settings=mine), timeout_s=20)
+    def read_current() -> SnapshotStatus:
+        configured = settings("hdfs").type(image_dir=str(tmp_path), image_max_age_h=5, backup_proved_max_age_d=7)
+        return image_snapshots(
+            Deployment(cluster="prod", component="hdfs", instances=(), settings=configured), timeout_s=20
+        )
 
     folder = SnapshotDirectory(tmp_path, "hdfs", "prod")
 
@@ -124,11 +128,11 @@ def test_an_image_is_as_old_as_its_checkpoint_and_the_last_is_the_latest_made(tm
 
     write("bad", checkpoint_h=2, fetched_h=2, error="refused")
     write("good", checkpoint_h=9, fetched_h=1)
-    found = standing()
-    assert (found.newest_at, found.failed, found.proved_at) == (AT - timedelta(hours=9), None, AT)
-    assert (found.max_age_h, found.proved_max_age_d) == (5, 7)
+    result = read_current()
+    assert (result.newest_at, result.failed, result.proved_at) == (AT - timedelta(hours=9), None, AT)
+    assert (result.max_age_h, result.proved_max_age_d) == (5, 7)
     write("good", checkpoint_h=9, fetched_h=3)
-    assert standing().failed == "bad: refused"
+    assert read_current().failed == "bad: refused"
 
 
 def test_a_failed_restore_test_in_the_default_folder_is_reported(

@@ -96,13 +96,13 @@ def test_the_start_waits_until_the_server_serves(folder: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("code", "timeout_s", "says"),
+    ("code", "timeout_s", "message"),
     [
         ("raise SystemExit('the disk is full')", 60.0, "exited; its log says: the disk is full"),
         (SLEEP, 0.5, "after 0 s"),
     ],
 )
-def test_a_failed_start_is_reported_with_the_log(code: str, timeout_s: float, says: str, folder: Path) -> None:
+def test_a_failed_start_is_reported_with_the_log(code: str, timeout_s: float, message: str, folder: Path) -> None:
     temp_server.launch(folder, argv(folder, code))
     with pytest.raises(OperationFailed) as raised:
         temp_server.wait_until_serving(
@@ -114,7 +114,7 @@ def test_a_failed_start_is_reported_with_the_log(code: str, timeout_s: float, sa
             hint="",
         )
     assert raised.value.code == "DRILL_NO_START"
-    assert says in raised.value.message
+    assert message in raised.value.message
 
 
 def test_a_missing_program_is_named(folder: Path) -> None:

@@ -57,7 +57,7 @@ def failure_cause(app: App) -> str:
     """Return the error of an application, without the IDs that would keep equal errors apart."""
     diagnostics = _NOISE.sub("", " ".join(app.diagnostics.split()))
     candidates = (m.groupdict().get("error") or m[0] for cause in _CAUSES if (m := re.search(cause, diagnostics)))
-    text = next((one for one in candidates if not one.startswith(("log4j:", "SLF4J:"))), diagnostics)
+    text = next((candidate for candidate in candidates if not candidate.startswith(("log4j:", "SLF4J:"))), diagnostics)
     text = re.sub(r"^Diagnostics: |\[\d{4}-[^\]]*\] ?| (?:Shell output:|Stack trace:|Last \d+ bytes)$", "", text)
     text = re.sub(r"\b(application|appattempt|container|job|task|attempt)_\w+", r"\1_*", text)
     return _shorten(text) or "no diagnostics"

@@ -143,12 +143,12 @@ def _manager(manager: Manager, verb: str) -> Target:
     )
 
 
-def _node(worker: Worker, acts: tuple[str, ...], note: str = "", args: Mapping[str, Any] | None = None) -> Target:
+def _node(worker: Worker, actions: tuple[str, ...], note: str = "", args: Mapping[str, Any] | None = None) -> Target:
     assert worker.expected is not None
     return Target(
         name=worker.expected.instance,
         instance=worker.expected.instance,
-        acts=acts,
+        acts=actions,
         rank=3 if worker.takes_work else 2,
         rack=worker.expected.rack,
         role=NODE,

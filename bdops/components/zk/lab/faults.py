@@ -32,9 +32,9 @@ def restart(lab: Lab, host: str) -> None:
 
 def lag(lab: Lab, host: str) -> int:
     """Return the number of the leader's transactions that a server has not applied."""
-    mine = int(zk.field(lab, host, "Zxid") or "0", 16)
+    zxid = int(zk.field(lab, host, "Zxid") or "0", 16)
     leader = next((h for h in zk.HOSTS if zk.field(lab, h, "Mode") == "leader"), None)
-    return int(zk.field(lab, leader, "Zxid") or "0", 16) - mine if leader else 0
+    return int(zk.field(lab, leader, "Zxid") or "0", 16) - zxid if leader else 0
 
 
 def heal_lagging(lab: Lab, target: str | None) -> None:

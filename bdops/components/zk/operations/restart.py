@@ -24,7 +24,7 @@ from bdops.plugin.driver import DONE, Progress, pending
 VERIFY_WRITE = "verify-write"
 REBUILD_ACTS = ("ensemble-stop", "ensemble-place", "ensemble-start", "ensemble-verify", "ensemble-tidy")
 """The actions that restore an ensemble which has lost its data (`snapshots.rebuild`)."""
-ACTS: Mapping[str, tuple[str, ...]] = {
+ACTIONS: Mapping[str, tuple[str, ...]] = {
     "restart": ("restart", VERIFY_WRITE),
     "stop": ("stop",),
     "start": ("start", VERIFY_WRITE),
@@ -42,7 +42,7 @@ def targets(state: ZkState, instances: Collection[str], verb: str, *, verify_wri
     Among the followers, those with a closed election port go first, because the others need it to rejoin; then the
     lagging ones. A syncing server keeps its place, and its gate waits for it.
     """
-    acts = tuple(a for a in ACTS[verb] if verify_write or a != VERIFY_WRITE)
+    actions = tuple(a for a in ACTIONS[verb] if verify_write or a != VERIFY_WRITE)
     status = sync_statuses(state)
     racks = {e.name: e.rack for e in state.expected or ()}
     closed_ports = election_port_faults(state)
@@ -52,7 +52,7 @@ def targets(state: ZkState, instances: Collection[str], verb: str, *, verify_wri
         observer = _is_observer(state, name)
         target = Target(
             name=name,
-            acts=acts,
+            acts=actions,
             instance=name,
             rank=rank,
             rack=racks.get(name),

@@ -176,8 +176,8 @@ def require_usable(
     pool: SshPool, instance: Instance, directories: DataDirectories, *, alone: bool
 ) -> tuple[DirectoryContents, ...]:
     """Return the directories' contents. Raise ConfigError if one is missing, or if an ensemble member lacks myid."""
-    found = inspect(pool, instance, directories, "none")
-    for directory, contents in zip(directories.each, found, strict=True):
+    listing = inspect(pool, instance, directories, "none")
+    for directory, contents in zip(directories.each, listing, strict=True):
         if not contents.there:
             raise ConfigError(
                 f"{directory} does not exist",
@@ -185,7 +185,7 @@ def require_usable(
                 hint="Create it, owned by the user that the server runs as.",
                 code="ZK_NO_DATA_DIR",
             )
-    if not found[0].myid and not alone:
+    if not listing[0].myid and not alone:
         write = f"{command('echo', instance.settings.myid or 'N')} >{quote(f'{directories.data}/myid')}"
         raise ConfigError(
             f"{directories.data} has no myid file, so the server would not know its ID",
@@ -193,7 +193,7 @@ def require_usable(
             hint=f"Write the server's ID into that file with `{write}`.",
             code="ZK_NO_MYID",
         )
-    return found
+    return listing
 
 
 def _from_server(instance: Instance) -> DataDirectories | None:
@@ -233,10 +233,10 @@ def _from_inventory(pool: SshPool, instance: Instance) -> DataDirectories | None
     named: tuple[str, ...] = instance.settings.data_dirs
     if not 1 <= len(named) <= 2:
         return None
-    found = _parse_all_contents(run_script(pool, instance, _INSPECT, ("none", *named)), len(named), instance)
-    if len(named) == 1 and found[0].files and not found[0].logs:
+    listing = _parse_all_contents(run_script(pool, instance, _INSPECT, ("none", *named)), len(named), instance)
+    if len(named) == 1 and listing[0].files and not listing[0].logs:
         return None
-    first = next((directory for directory, contents in zip(named, found, strict=True) if contents.myid), named[0])
+    first = next((directory for directory, contents in zip(named, listing, strict=True) if contents.myid), named[0])
     return DataDirectories(data=first, log=next((f for f in named if f != first), first))
 
 
@@ -266,22 +266,22 @@ def inspect(
 
 
 def _parse_all_contents(output: str, count: int, instance: Instance) -> tuple[DirectoryContents, ...]:
-    found = parse_contents(output)
-    if len(found) != count:
+    listing = parse_contents(output)
+    if len(listing) != count:
         raise StateUnknown("the data directories cannot be listed", where=instance.host.name, code="ZK_DATA_DIR")
-    return found
+    return listing
 
 
 def parse_contents(output: str) -> tuple[DirectoryContents, ...]:
     """Parse the output of the _INSPECT script."""
-    found = []
+    listing = []
     for line in output.splitlines():
         match line.split():
             case ["@absent"]:
-                found.append(DirectoryContents(there=False))
+                listing.append(DirectoryContents(there=False))
             case ["@folder", myid, aside, placed, files, grown, logs, kb]:
                 yes = [word == "yes" for word in (myid, aside, placed)]
-                found.append(
+                listing.append(
                     DirectoryContents(
                         myid=yes[0],
                         aside=yes[1],
@@ -292,7 +292,7 @@ def parse_contents(output: str) -> tuple[DirectoryContents, ...]:
                         size_bytes=int(kb) * 1024,
                     )
                 )
-    return tuple(found)
+    return tuple(listing)
 
 
 def prepare(pool: SshPool, instance: Instance, directories: DataDirectories, stamp: str) -> None:
@@ -302,15 +302,15 @@ def prepare(pool: SshPool, instance: Instance, directories: DataDirectories, sta
 
 def require_unchanged(snapshot: Path, sha256: str) -> LocalFile:
     """Read a snapshot file, and raise OperationFailed if its checksum has changed."""
-    found = local_file(snapshot)
-    if found.sha256 != sha256:
+    file = local_file(snapshot)
+    if file.sha256 != sha256:
         raise OperationFailed(
             "the file has changed since it was written (SHA-256 mismatch)",
             where=str(snapshot),
             hint="bdops zk snapshot verify",
             code="BACKUP_DAMAGED",
         )
-    return found
+    return file
 
 
 def install_snapshot(

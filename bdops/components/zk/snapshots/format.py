@@ -246,18 +246,18 @@ class SnapshotReader:
             self.session_timeouts[session] = timeout_ms
 
     def _acl_table(self) -> None:
-        found: dict[int, tuple[Acl, ...]] = {-1: (Acl(31, "world", "anyone"),)}
+        table: dict[int, tuple[Acl, ...]] = {-1: (Acl(31, "world", "anyone"),)}
         end, total = self.position + MAX_ACL_TABLE_BYTES, 0
         for _ in range(self._count_of("ACLs", MAX_ACLS)):
             key, entries = self._long(), max(0, self._int())
             if (total := total + entries) > MAX_ACLS:
                 raise Damaged(f"its ACLs have more than {MAX_ACLS:,} entries")
-            found[key] = tuple(Acl(self._int(), self._acl_text(end), self._acl_text(end)) for _ in range(entries))
-        self._acls = found
+            table[key] = tuple(Acl(self._int(), self._acl_text(end), self._acl_text(end)) for _ in range(entries))
+        self._acls = table
         self._acl_texts = {
-            id(acl): b"".join(f"{a.perms}:{a.scheme}:{a.id};".encode() for a in acl) for acl in found.values()
+            id(acl): b"".join(f"{a.perms}:{a.scheme}:{a.id};".encode() for a in acl) for acl in table.values()
         }
-        self.summary.acls = len(found) - 1
+        self.summary.acls = len(table) - 1
 
     def _acl_text(self, end: int) -> str:
         length = max(0, self._int())

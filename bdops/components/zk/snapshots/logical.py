@@ -135,7 +135,7 @@ def _bounded(file: TextIO) -> Iterator[str]:
 def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
     """Yield the znodes of an export, parents first. Raise ConfigError if it is invalid."""
     ended = False
-    found = 0
+    count = 0
     for number, line in enumerate(lines, 1):
         text = line.strip().rstrip(",")
         try:
@@ -145,14 +145,14 @@ def read_export(lines: Iterable[str], where: str) -> Iterator[Entry]:
                 json.loads("{" + text[1:].lstrip(",") if text != "]}" else "{}")
                 ended = True
             elif text:
-                found += 1
+                count += 1
                 yield _entry(json.loads(text))
         except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as e:
             raise ConfigError(
                 f"line {number} is not valid in an export: {e}", where=where, code="EXPORT_INVALID"
             ) from None
     if not ended:
-        raise ConfigError(f"the export is truncated after {found} znodes", where=where, code="EXPORT_INVALID")
+        raise ConfigError(f"the export is truncated after {count} znodes", where=where, code="EXPORT_INVALID")
 
 
 @dataclass(frozen=True, slots=True)

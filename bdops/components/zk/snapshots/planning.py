@@ -82,12 +82,12 @@ def verify_snapshots(repository: ZkRepository, snapshot: str | None) -> Report:
     """Read one snapshot, or all of them, and report whether each is intact."""
 
     def read(record: SnapshotRecord) -> dict[str, Any]:
-        found = repository.verify(record)
+        summary = repository.verify(record)
         consistent = record.state.get("consistent")
         return {
             "zxid": record.state.get("zxid"),
-            "znodes": found.znodes,
-            "digest": f"{found.digest:#x}",
+            "znodes": summary.znodes,
+            "digest": f"{summary.digest:#x}",
             "why": None if consistent else "not point-in-time: clients wrote while it was taken",
         }
 
@@ -97,9 +97,9 @@ def verify_snapshots(repository: ZkRepository, snapshot: str | None) -> Report:
 def plan_rebuild(repository: ZkRepository, pool: SshPool, snapshot: str, request: RequestInfo) -> Proposal:
     """Plan to install a snapshot in the data directories of an ensemble that has lost its data."""
     record = find_good(repository.records(), snapshot)
-    found = repository.verify(record)
+    summary = repository.verify(record)
     stamp = f"{request.at:%Y%m%d-%H%M%S}"
-    targets = rebuild_targets(repository.deployment, pool, record, stamp, found)
+    targets = rebuild_targets(repository.deployment, pool, record, stamp, summary)
     return Proposal(targets, replaces=f"all data of {repository.deployment.cluster}")
 
 
@@ -175,9 +175,9 @@ def diff_snapshots(
     with (
         repository.nodes(first) as old,
         repository.nodes(second) as new,
-        diff_trees(old, new, root=root, ephemerals=ephemerals, names=names) as found,
+        diff_trees(old, new, root=root, ephemerals=ephemerals, names=names) as diff,
     ):
-        yield found
+        yield diff
 
 
 def export(repository: ZkRepository, source: str | None, root: str, file: Path) -> Exported:

@@ -161,12 +161,12 @@ def gate_reasons(deployment: Deployment, pool: SshPool, args: RebuildArgs) -> tu
     """Return the reasons against a rebuild. Each server must be down, empty or already rebuilt."""
     state = read_state(deployment, timeout_s=request_timeout(READ_S))
     servers = inspect_servers(deployment, pool, args, state)
-    found: dict[str, list[str]] = {}
+    violations: dict[str, list[str]] = {}
     for name, server in servers.items():
         if rule := violated_rule(server):
-            found.setdefault(rule, []).append(f"{ensemble.short_name(name)} ({_describe(server)})")
+            violations.setdefault(rule, []).append(f"{ensemble.short_name(name)} ({_describe(server)})")
     if unlisted := ensemble.unlisted_members(state):
-        found.setdefault(UNKNOWN, []).extend(f"{s} (not in the inventory)" for s in unlisted)
+        violations.setdefault(UNKNOWN, []).extend(f"{s} (not in the inventory)" for s in unlisted)
     instances = tuple(i.name for i in deployment.instances)
     return tuple(
         Reason(
@@ -176,7 +176,7 @@ def gate_reasons(deployment: Deployment, pool: SshPool, args: RebuildArgs) -> tu
             harm=RULES[rule],
             instances=instances,
         )
-        for rule, objects in found.items()
+        for rule, objects in violations.items()
     )
 
 
@@ -212,19 +212,21 @@ def inspect_servers(
     processes = read_all_processes(pool, deployment.instances)
     servers = {s.name: s for s in state.servers or ()}
 
-    def one(instance: Instance) -> ServerInspection:
+    def inspect_one(instance: Instance) -> ServerInspection:
         process = processes[instance.name]
         if isinstance(process, BdopsError):
             return ServerInspection(error=process.message)
         server = servers.get(instance.name, Server(name=instance.name))
         try:
-            found = data_directories.inspect(pool, instance, args.folders[instance.name], args.stamp)
+            contents = data_directories.inspect(pool, instance, args.folders[instance.name], args.stamp)
             names = _root_children(instance) if server.serving else None
         except BdopsError as e:
             return ServerInspection(process=process, serving=server.serving, error=e.message)
-        return ServerInspection(process=process, serving=server.serving, names=names, folders=found)
+        return ServerInspection(process=process, serving=server.serving, names=names, folders=contents)
 
-    read = read_all({i.name: lambda i=i: one(i) for i in deployment.instances}, timeout_s=3 * request_timeout(READ_S))
+    read = read_all(
+        {i.name: lambda i=i: inspect_one(i) for i in deployment.instances}, timeout_s=3 * request_timeout(READ_S)
+    )
     return {
         i.name: read.values.get(i.name) or ServerInspection(error=read.unread[i.name]) for i in deployment.instances
     }
@@ -246,14 +248,14 @@ class Rebuild:
 
     def act(self, name: str, file: Callable[[], Path]) -> Action:
         """Return an action by name. Each is safe to repeat. `file` returns the local path of the snapshot."""
-        acts = {
+        actions = {
             STOP: Action(lambda _, context: self._stop(context), abandon=lambda _: self._roll_back()),
             PLACE: Action(lambda _, context: self._place(file(), context)),
             START: Action(lambda _, context: self._start_all(context)),
             VERIFY: Action(lambda _, context: self._verify(file(), context)),
             TIDY: Action(lambda *_: self._clean_up(), abandon=lambda _: self._clean_up()),
         }
-        return acts[name]
+        return actions[name]
 
     def _stop(self, context: ActionContext) -> None:
         self._on_all(lambda i: data_directories.prepare(self.pool, i, self.args.folders[i.name], self.args.stamp))
@@ -297,29 +299,29 @@ class Rebuild:
             f"{leader.name if leader else '?'}"
         )
 
-    def _service(self, instance: Instance, act: str, context: ActionContext) -> None:
+    def _service(self, instance: Instance, verb: str, context: ActionContext) -> None:
         """Stop or start one server if necessary, after waiting for any command left by an earlier run."""
-        act_id, timeout_s = f"zk-{self.args.stamp}.{act}", self.rules.act_timeout_s
+        act_id, timeout_s = f"zk-{self.args.stamp}.{verb}", self.rules.act_timeout_s
         if read_detached(self.pool, instance.host, act_id, timeout_s=request_timeout(READ_S)).state != "absent":
             settle_service_action(self.pool, instance, act_id, timeout_s=timeout_s)
-        if (read_process(self.pool, instance).process is not None) == (act == "stop"):
-            run_service_action(self.pool, instance, act, act_id, timeout_s=timeout_s, say=context.waiting)
+        if (read_process(self.pool, instance).process is not None) == (verb == "stop"):
+            run_service_action(self.pool, instance, verb, act_id, timeout_s=timeout_s, say=context.waiting)
 
-    def _await(self, context: ActionContext, act: str, ready: Callable[[ServiceProcess], bool]) -> None:
+    def _await(self, context: ActionContext, verb: str, ready: Callable[[ServiceProcess], bool]) -> None:
         deadline = time.monotonic() + self.rules.act_timeout_s
         while pending := "; ".join(f"{ensemble.short_name(n)}: {why}" for n, why in self._not_ready(ready).items()):
             if time.monotonic() > deadline:
-                raise OperationFailed(f"the {act} had no effect on {pending}", code="NOT_BACK")
-            context.waiting(f"the {act} of {pending}")
+                raise OperationFailed(f"the {verb} had no effect on {pending}", code="NOT_BACK")
+            context.waiting(f"the {verb} of {pending}")
             context.wait(INTERVAL_S)
 
     def _not_ready(self, ready: Callable[[ServiceProcess], bool]) -> dict[str, str]:
         """Return the servers that are not ready or cannot be read, each with the reason."""
         read = read_all_processes(self.pool, self.deployment.instances)
         return {
-            name: found.message if isinstance(found, BdopsError) else found.status.detail
-            for name, found in read.items()
-            if isinstance(found, BdopsError) or not ready(found)
+            name: service.message if isinstance(service, BdopsError) else service.status.detail
+            for name, service in read.items()
+            if isinstance(service, BdopsError) or not ready(service)
         }
 
     def _start_failure(self, state: ZkState, why: str) -> OperationFailed:
@@ -355,13 +357,13 @@ class Rebuild:
         wrong: dict[str, str] = {}
         newer = 0
         for instance in self.deployment.instances:
-            found = retry_rate_limited(
+            comparison = retry_rate_limited(
                 lambda i=instance: self._tree(i, file),  # type: ignore[misc]
                 f"{ensemble.short_name(instance.name)} to write a snapshot",
                 context,
             )
-            newer = max(newer, found.newer)
-            if why := found.wrong(self.args):
+            newer = max(newer, comparison.newer)
+            if why := comparison.wrong(self.args):
                 wrong[instance.name] = why
         if wrong:
             raise OperationFailed(
@@ -372,11 +374,11 @@ class Rebuild:
                 code="RESTORE_DIFFERS",
             )
         servers = f"all {plural(len(self.deployment.instances), 'server')}"
-        its = f"its {self.args.lasting:,} non-ephemeral znodes"
+        znodes = f"its {self.args.lasting:,} non-ephemeral znodes"
         if newer:
-            context.say(f"{servers} started with {its}; clients have changed {plural(newer, 'znode')} since then")
+            context.say(f"{servers} started with {znodes}; clients have changed {plural(newer, 'znode')} since then")
         else:
-            context.say(f"{servers} have {its}, digest {self.args.lasting_digest}")
+            context.say(f"{servers} have {znodes}, digest {self.args.lasting_digest}")
         context.say(STALE_CLIENTS)
 
     def _tree(self, instance: Instance, file: Path) -> Comparison:
@@ -466,7 +468,9 @@ class Comparison:
             "lasting": (self.summary.lasting, wanted.lasting),
             "lasting_digest": (f"{self.summary.lasting_digest:#x}", wanted.lasting_digest),
         }
-        mismatches = [f"{name} {found} instead of {right}" for name, (found, right) in pairs.items() if found != right]
+        mismatches = [
+            f"{name} {actual} instead of {right}" for name, (actual, right) in pairs.items() if actual != right
+        ]
         return "; ".join(mismatches) if mismatches and not self.newer else None
 
 
@@ -477,23 +481,23 @@ def compare(snapshot: SnapshotReader, server: SnapshotReader, zxid: int) -> Comp
     pzxid. An ACL change leaves no zxid, so it always counts as unexplained.
     """
     touched: set[bytes] = set()
-    found = Comparison(server.summary)
+    comparison = Comparison(server.summary)
 
     def watched() -> Iterator[Node]:
         for node in server:
             if node.pzxid > zxid:
                 touched.add(node.path)
             if node.mzxid > zxid and not node.ephemeral and not node.path.startswith(SYSTEM):
-                found.newer += 1
+                comparison.newer += 1
             yield node
 
     with diff_trees(snapshot, watched()) as both:
         for difference in both.differences():
             if not _is_newer(difference, zxid, touched):
-                found.unexplained.append(f"{difference.path}: {difference.change}")
+                comparison.unexplained.append(f"{difference.path}: {difference.change}")
             elif difference.mzxid_after is None:
-                found.newer += 1
-    return found
+                comparison.newer += 1
+    return comparison
 
 
 def _is_newer(difference: Difference, zxid: int, touched: set[bytes]) -> bool:

@@ -103,13 +103,13 @@ class ZkRepository(FileRepository):
         with self.files.noting(record):
             try:
                 with self.files.opened(record) as source:
-                    found = summarize(source)
-                if mismatch := differences(record, found):
+                    summary = summarize(source)
+                if mismatch := differences(record, summary):
                     raise Damaged(f"it does not match its record: {mismatch}")
             except Damaged as e:
                 why = f"{record.id} is damaged: {e}"
                 raise OperationFailed(why, where=self.destination, code="BACKUP_DAMAGED") from None
-        return found
+        return summary
 
     def census_of(self, record: SnapshotRecord) -> Measurements:
         state = record.state
@@ -167,7 +167,7 @@ class ZkRepository(FileRepository):
     def act(self, step: Step, name: str) -> Action:
         kind = step_arguments(step, StepKind)
         imports, restores = kind.export is not None, kind.restored_zxid is not None
-        acts: Mapping[str, Action] = {
+        actions: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
             RESTORE_TEST: self.testing(
                 snapshot_action(
@@ -177,7 +177,7 @@ class ZkRepository(FileRepository):
             COMPARE: Action(self._compare_restored) if restores else self.testing(Action(self._compare)),
             RESTORE: Action(self._import) if imports else Action(self._restore, abandon=self._require_not_partial),
         }
-        return acts.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.act(self, step, name)
 
     def _restore(self, step: Step, context: ActionContext) -> None:
         file = self._planned_file(step)
@@ -414,24 +414,24 @@ def source_servers(state: ZkState) -> list[Server]:
     return sorted(serving, key=good, reverse=True)
 
 
-def facts(found: Summary) -> dict[str, Any]:
+def facts(summary: Summary) -> dict[str, Any]:
     """Return the totals that a record stores, so that a later read can be checked against them."""
-    zxid = found.last_zxid if found.last_zxid is not None else found.newest_zxid
+    zxid = summary.last_zxid if summary.last_zxid is not None else summary.newest_zxid
     return {
         "zxid": f"{zxid:#x}",
-        "znodes": found.znodes,
-        "ephemerals": found.ephemerals,
-        "sessions": found.sessions,
-        "data_bytes": found.data_bytes,
-        "digest": f"{found.digest:#x}",
-        "acl_digest": f"{found.acl_digest:#x}",
-        "consistent": found.digest_agrees is not False,
+        "znodes": summary.znodes,
+        "ephemerals": summary.ephemerals,
+        "sessions": summary.sessions,
+        "data_bytes": summary.data_bytes,
+        "digest": f"{summary.digest:#x}",
+        "acl_digest": f"{summary.acl_digest:#x}",
+        "consistent": summary.digest_agrees is not False,
     }
 
 
-def differences(record: SnapshotRecord, found: Summary) -> str:
+def differences(record: SnapshotRecord, summary: Summary) -> str:
     """Describe how a summary differs from the record. The result is empty if they match."""
-    actual = facts(found)
+    actual = facts(summary)
     del actual["ephemerals"]  # Older records miscount them where `myid` is 128 or more, and the digest covers owners.
     wrong = [k for k, v in actual.items() if k in record.state and record.state[k] != v]
     return "; ".join(f"{k} is {actual[k]}, and was {record.state[k]}" for k in wrong)

@@ -76,18 +76,18 @@ def gate_reasons(deployment: Deployment, zxid: str) -> tuple[Reason, ...]:
     state = read_state(deployment, timeout_s=request_timeout(READ_S))
     down = [s.name for s in ensemble.all_servers(state) if not s.serving]
     unlisted = ensemble.unlisted_members(state)
-    found = []
+    reasons = []
     if down or unlisted or not state.servers:
-        found.append(_reason(SERVERS, Permission.REFUSE, [*down, *unlisted], deployment))
+        reasons.append(_reason(SERVERS, Permission.REFUSE, [*down, *unlisted], deployment))
     newest = max((int(s.zxid, 16) for s in state.servers or () if s.zxid), default=None)
     if newest is not None and newest < int(zxid, 16):
-        found.append(_reason(YOUNGER, Permission.REFUSE, [f"{newest:#x}, before {zxid}"], deployment))
+        reasons.append(_reason(YOUNGER, Permission.REFUSE, [f"{newest:#x}, before {zxid}"], deployment))
     clients, unread = connected_clients(deployment)
     if unread:
-        found.append(_reason(CLIENTS, Permission.UNKNOWN, [f"{n}: {why}" for n, why in unread.items()], deployment))
+        reasons.append(_reason(CLIENTS, Permission.UNKNOWN, [f"{n}: {why}" for n, why in unread.items()], deployment))
     if clients:
-        found.append(_reason(CLIENTS, Permission.WAIT, clients, deployment))
-    return tuple(found)
+        reasons.append(_reason(CLIENTS, Permission.WAIT, clients, deployment))
+    return tuple(reasons)
 
 
 def _reason(rule: str, verdict: Permission, objects: Sequence[str], deployment: Deployment) -> Reason:
@@ -98,7 +98,7 @@ def _reason(rule: str, verdict: Permission, objects: Sequence[str], deployment: 
 def connected_clients(deployment: Deployment) -> tuple[list[str], dict[str, str]]:
     """Return the connected clients with their servers, and the errors of the servers that could not be read."""
     read = read_all({i.name: partial(_clients_of, i) for i in deployment.instances}, timeout_s=request_timeout(READ_S))
-    clients = [f"{c} at {ensemble.short_name(name)}" for name, found in read.values.items() for c in found]
+    clients = [f"{c} at {ensemble.short_name(name)}" for name, addresses in read.values.items() for c in addresses]
     return sorted(clients), dict(read.unread)
 
 
@@ -220,10 +220,10 @@ def _summary(file: Path) -> Summary:
 def differing(wanted: Summary, trees: Mapping[str, Summary]) -> dict[str, str]:
     """Describe the servers whose non-ephemeral znodes differ from the snapshot's."""
     return {
-        name: f"{found.lasting:,} non-ephemeral znodes, digest {found.lasting_digest:#x}; "
+        name: f"{tree.lasting:,} non-ephemeral znodes, digest {tree.lasting_digest:#x}; "
         f"expected {wanted.lasting:,}, {wanted.lasting_digest:#x}"
-        for name, found in trees.items()
-        if (found.lasting, found.lasting_digest) != (wanted.lasting, wanted.lasting_digest)
+        for name, tree in trees.items()
+        if (tree.lasting, tree.lasting_digest) != (wanted.lasting, wanted.lasting_digest)
     }
 
 

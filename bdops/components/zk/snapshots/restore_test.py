@@ -197,19 +197,19 @@ def compare(args: TempServerArgs, snapshot: Path, context: ActionContext) -> Non
         with snapshot.open("rb") as source:
             wanted, sample = sample_znodes(SnapshotReader(source))
         with snapshot_stream(server.endpoint, timeout_s=RESPONSE_S) as stream:
-            found = summarize(stream)
+            actual = summarize(stream)
     except Damaged as e:
         raise OperationFailed(f"a snapshot is damaged: {e}", where=str(snapshot), code="BACKUP_DAMAGED") from None
     except OSError as e:
         raise ConfigError(f"the snapshot cannot be read: {e.strerror or e}", where=str(snapshot)) from None
-    wrong = differing(wanted, found)
+    wrong = differing(wanted, actual)
     with _client(server) as client:
         wrong += [why for expected in sample if (why := _differs(client, expected))]
     if wrong:
         raise OperationFailed(f"the restored tree differs: {'; '.join(wrong[:5])}", where=args.id, code="DRILL_DIFFERS")
     context.say(
-        f"a temporary server has all {plural(found.znodes, 'znode')} ({found.ephemerals:,} ephemeral), digest "
-        f"{found.digest:#x}, ACLs {found.acl_digest:#x}; "
+        f"a temporary server has all {plural(actual.znodes, 'znode')} ({actual.ephemerals:,} ephemeral), digest "
+        f"{actual.digest:#x}, ACLs {actual.acl_digest:#x}; "
         f"{plural(len(sample), 'sampled znode')} read with data, ACL and owner"
     )
 
@@ -242,10 +242,10 @@ def _sampled(node: Node) -> Sampled:
     )
 
 
-def differing(wanted: Summary, found: Summary) -> list[str]:
+def differing(wanted: Summary, actual: Summary) -> list[str]:
     """Describe the differences between two summaries."""
     names = ("znodes", "ephemerals", "digest", "acl_digest")
-    pairs = ((n, getattr(wanted, n), getattr(found, n)) for n in names)
+    pairs = ((n, getattr(wanted, n), getattr(actual, n)) for n in names)
     return [
         f"{n} {f:#x} instead of {w:#x}" if "digest" in n else f"{n} {f} instead of {w}" for n, w, f in pairs if w != f
     ]

@@ -70,8 +70,8 @@ class DataFile:
 
 def sends_snapshots(version: str | None, settings: Settings) -> bool:
     """Return whether a server can safely be asked for a snapshot. A server of an unknown version can."""
-    found = re.match(r"(\d+)\.(\d+)", version or "")
-    has_command = found is None or (int(found[1]), int(found[2])) >= SENDS_SINCE
+    release = re.match(r"(\d+)\.(\d+)", version or "")
+    has_command = release is None or (int(release[1]), int(release[2])) >= SENDS_SINCE
     return settings.admin_port is not None and has_command and not replays_log(version, settings)
 
 
@@ -85,12 +85,12 @@ def replays_log(version: str | None, settings: Settings) -> bool:
 
 def parse_listing(output: str) -> list[DataFile]:
     """Parse the output of the _LIST script."""
-    found = []
+    files = []
     for line in output.splitlines():
         match = re.fullmatch(r"@file ([0-9a-f]*) +(\d+) (/.*/(?:snapshot|log)\.([0-9a-f]+)(?:\.gz)?)", line)
         if match:
-            found.append(DataFile(path=match[3], zxid=int(match[4], 16), size_bytes=int(match[2]), end=match[1]))
-    return found
+            files.append(DataFile(path=match[3], zxid=int(match[4], 16), size_bytes=int(match[2]), end=match[1]))
+    return files
 
 
 def choose_files(files: Sequence[DataFile]) -> tuple[DataFile, ...]:
@@ -127,15 +127,15 @@ def tree_of_files(
     """
     where = data_directories.find_directories(hosts, instance)
 
-    def found(*, snapshots: bool) -> list[DataFile]:
+    def list_files(*, snapshots: bool) -> list[DataFile]:
         answer = data_directories.run_script(hosts, instance, _LIST, [f"{each}/{VERSION}" for each in where.each])
         return [f for f in parse_listing(answer) if f.is_snapshot == snapshots]
 
     # A snapshot contains some of the writes made while it was taken, and the logs complete them. So list the
     # snapshots first, then read the server's zxid, and list the logs last to include any that started meanwhile.
-    snapshot_files = found(snapshots=True)
+    snapshot_files = list_files(snapshots=True)
     until = position()
-    files = choose_files([*snapshot_files, *found(snapshots=False)])
+    files = choose_files([*snapshot_files, *list_files(snapshots=False)])
     if not files:
         raise OperationFailed(
             f"there is no complete, readable snapshot in {where.data}/{VERSION}",

@@ -145,8 +145,8 @@ def test_a_short_name_that_two_hosts_share_matches_neither() -> None:
         ExpectedServer(instance=f"p/yarn/{h}/n", role="nodemanager", names=(h,)) for h in ("w1.east", "w1.west")
     )
     nodes = (Node(id="W1.East:1", state="RUNNING"), Node(id="w1.north:1", state="RUNNING"))
-    found = workers(replace(HEALTHY, expected=expected, nodes=nodes, nodemanagers=None))
-    assert [(w.name, w.state) for w in found] == [("w1.east", "RUNNING"), ("w1.west", None), ("w1.north", "RUNNING")]
+    matched = workers(replace(HEALTHY, expected=expected, nodes=nodes, nodemanagers=None))
+    assert [(w.name, w.state) for w in matched] == [("w1.east", "RUNNING"), ("w1.west", None), ("w1.north", "RUNNING")]
 
 
 def test_thousands_of_nodes_and_applications_are_checked() -> None:
@@ -156,11 +156,11 @@ def test_thousands_of_nodes_and_applications_are_checked() -> None:
 
 def test_a_log_explains_why_a_node_exited() -> None:
     line = "WARN NodeStatusUpdaterImpl: Message from ResourceManager: Disallowed NodeManager nodeId"
-    assert (found := find_exit_cause([line], LOG_RULES))
-    assert "undrain" in found[0].advice
+    assert (exit_cause := find_exit_cause([line], LOG_RULES))
+    assert "undrain" in exit_cause[0].advice
 
 
-def told(state: YarnState, *details: str) -> tuple[Explanation, ...]:
+def explain_outage(state: YarnState, *details: str) -> tuple[Explanation, ...]:
     """Return the result of `why`, given a finding about each NodeManager's service and its disk."""
     problems = list(find_problems(results(state).values()))
     for n, detail in enumerate(details, 1):
@@ -176,20 +176,20 @@ NODES = ("node1", "node2", "node3", "node4")
 
 
 def test_why_reports_a_common_fault_once() -> None:
-    (lost,) = told(ALL_GONE, *(f"{node} failed at 10:0{n}" for n, node in enumerate(NODES)))
+    (lost,) = explain_outage(ALL_GONE, *(f"{node} failed at 10:0{n}" for n, node in enumerate(NODES)))
     (service,) = lost.because
     (disk,) = service.because
     assert (lost.objects, lost.via, len(service.objects), len(disk.objects)) == (NODES, ("",), 4, 4)
 
 
 def test_why_keeps_nodes_with_other_causes_apart() -> None:
-    found = told(ALL_GONE, "failed", "failed", "stopped")
-    assert sorted(one.objects for one in found) == [("node1", "node2"), ("node3",), ("node4",)]
+    explanations = explain_outage(ALL_GONE, "failed", "failed", "stopped")
+    assert sorted(explanation.objects for explanation in explanations) == [("node1", "node2"), ("node3",), ("node4",)]
 
 
 def test_waiting_applications_blame_all_nodes_rather_than_one() -> None:
     ill = replace(HEALTHY, nodes=tuple(replace(n, state="UNHEALTHY", health="bad") for n in HEALTHY.nodes or ()))
-    (waiting,) = told(changed(ill, "apps", 1, state="ACCEPTED", age_s=1800))
+    (waiting,) = explain_outage(changed(ill, "apps", 1, state="ACCEPTED", age_s=1800))
     assert [cause.objects for cause in waiting.because] == [NODES]
 
 
@@ -200,5 +200,5 @@ def test_a_streaming_node_is_not_broken_while_its_containers_are_unknown() -> No
     )
     state = replace(HEALTHY, nodemanagers=streams)
     idle = changed(state, "nodes", 4, containers=0)
-    for one in (state, idle, replace(state, nodes=None)):
-        assert "YARN_NODE_FAILS_ALL" not in not_ok(one)
+    for variant in (state, idle, replace(state, nodes=None)):
+        assert "YARN_NODE_FAILS_ALL" not in not_ok(variant)

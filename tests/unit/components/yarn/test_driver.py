@@ -34,7 +34,7 @@ from tests.support.yarn.builders import DATA, GONE, HEALTHY, changed, nm, rm
 
 NO_POOL: Any = None
 DEPLOYMENT = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["node1"]}}})
-ACTOR = YarnDriver(DEPLOYMENT, NO_POOL)
+DRIVER = YarnDriver(DEPLOYMENT, NO_POOL)
 DRAINING = changed(HEALTHY, "nodes", 4, state="DECOMMISSIONING")
 (TARGET,) = restart.targets(HEALTHY, [nm(4)], "restart", {nm(4): "KillMode"})
 RESTART = Step(id="1", component="yarn", name=nm(4), instance=nm(4), acts=TARGET.acts, args=TARGET.args)
@@ -42,16 +42,16 @@ RESTART = Step(id="1", component="yarn", name=nm(4), instance=nm(4), acts=TARGET
 
 def test_the_plan_names_servers_that_are_only_assumed_down_from_a_closed_port() -> None:
     state = changed(changed(HEALTHY, "managers", 1, ha_state=None, **GONE), "nodemanagers", 4, **GONE)
-    assert list(ACTOR.presumed_down(state)) == [rm(1), nm(4)]
+    assert list(DRIVER.presumed_down(state)) == [rm(1), nm(4)]
     # A drained node closes its ports long before it exits.
-    assert list(ACTOR.presumed_down(changed(state, "nodes", 4, state="DECOMMISSIONED"))) == [rm(1)]
+    assert list(DRIVER.presumed_down(changed(state, "nodes", 4, state="DECOMMISSIONED"))) == [rm(1)]
     assert SERVER_RUNS in COMPONENT.gate_rules
 
 
 def test_a_saved_restart_is_stale_if_it_would_undo_a_drain() -> None:
-    assert not any(ACTOR.outdated(HEALTHY, [RESTART]).values())
-    assert "node4" in ACTOR.outdated(DRAINING, [RESTART])["1"][0]
-    assert not any(ACTOR.outdated(DRAINING, [replace(RESTART, acts=(restart.COUNT, "restart"))]).values())
+    assert not any(DRIVER.outdated(HEALTHY, [RESTART]).values())
+    assert "node4" in DRIVER.outdated(DRAINING, [RESTART])["1"][0]
+    assert not any(DRIVER.outdated(DRAINING, [replace(RESTART, acts=(restart.COUNT, "restart"))]).values())
 
 
 @pytest.mark.parametrize(
@@ -70,8 +70,8 @@ def test_a_running_restart_does_not_undo_another_drain(ours: bool, accepted: boo
 
 @pytest.fixture(scope="module")
 def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
-    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.34.1", eventually) as one:
-        yield one
+    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.34.1", eventually) as sshd:
+        yield sshd
 
 
 def test_an_exclude_file_shared_with_a_namenode_is_found_through_a_link(host: Host, tmp_path: Path) -> None:
@@ -83,18 +83,18 @@ def test_an_exclude_file_shared_with_a_namenode_is_found_through_a_link(host: Ho
     namenode = replace(manager, component="hdfs")
     far = replace(namenode, host=replace(host, address="10.0.0.9"))
 
-    def found(server: Instance, path: Path | None) -> dict[str, str]:
+    def shared_files(server: Instance, path: Path | None) -> dict[str, str]:
         with SshPool([host]) as pool:
             kept = AccessFile(server=server, path=str(path) if path else None, error=None if path else "no answer")
             return find_sharing(pool, manager, str(ours), [kept])
 
-    assert [list(found(namenode, path)) for path in (ours, link, other, None)] == [
+    assert [list(shared_files(namenode, path)) for path in (ours, link, other, None)] == [
         ["shared"],
         ["shared"],
         [],
         ["doubt"],
     ]
-    assert [list(found(far, path)) for path in (ours, other, None)] == [["doubt"], [], []]
+    assert [list(shared_files(far, path)) for path in (ours, other, None)] == [["doubt"], [], []]
 
 
 def test_a_shared_file_blocks_a_drain_and_a_possible_one_is_in_the_plan() -> None:

@@ -114,8 +114,8 @@ def test_a_host_is_drained_before_its_resourcemanager_stops_and_undrained_after_
 
 
 def test_a_node_without_recovery_is_drained_for_its_restart() -> None:
-    acts = {t.name: t.acts[0] for t in restart.targets(FRAGILE, ALL, "restart", {nm(1): "KillMode"})}
-    assert [acts[nm(n)] for n in (1, 2, 4)] == [restart.DRAIN, restart.COUNT, restart.DRAIN]
+    first_actions = {t.name: t.acts[0] for t in restart.targets(FRAGILE, ALL, "restart", {nm(1): "KillMode"})}
+    assert [first_actions[nm(n)] for n in (1, 2, 4)] == [restart.DRAIN, restart.COUNT, restart.DRAIN]
 
 
 def test_a_node_has_not_recovered_before_its_new_process_reports() -> None:

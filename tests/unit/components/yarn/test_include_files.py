@@ -61,7 +61,7 @@ DEPLOYMENT = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["nod
 
 
 @pytest.mark.parametrize(
-    ("state", "acts", "message"),
+    ("state", "actions", "message"),
     [
         (including(*ALL[1:]), (restart.DRAIN,), "node1.lab.test, which would be shut down"),
         (including(*ALL[:3]), (restart.DRAIN, restart.UNDRAIN), "not be readmitted"),
@@ -72,12 +72,12 @@ DEPLOYMENT = deployment_of("yarn", {"roles": {"resourcemanager": {"hosts": ["nod
         ),
     ],
 )
-def test_an_action_fails_before_it_changes_a_file(state: YarnState, acts: tuple[str, ...], message: str) -> None:
-    step = Step(id="1", component="yarn", name="node4", acts=acts, args={"nodes": [nm(4)]})
+def test_an_action_fails_before_it_changes_a_file(state: YarnState, actions: tuple[str, ...], message: str) -> None:
+    step = Step(id="1", component="yarn", name="node4", acts=actions, args={"nodes": [nm(4)]})
     no_pool: Any = None
     context: Any = SimpleNamespace(accepts=lambda rule: False, has_override=lambda object, key: False, attempt=1)
     with pytest.raises(OperationFailed, match=message):
-        getattr(drain.Drainer(no_pool, DEPLOYMENT, lambda: state), acts[0])(step, context)
+        getattr(drain.Drainer(no_pool, DEPLOYMENT, lambda: state), actions[0])(step, context)
 
 
 def test_the_include_file_is_read_from_the_host(tmp_path: Path, eventually: Callable[..., object]) -> None:
@@ -87,5 +87,8 @@ def test_the_include_file_is_read_from_the_host(tmp_path: Path, eventually: Call
     with running_sshd(folder, "127.77.34.2", eventually) as host, SshPool([host]) as pool:
         instance = replace(DEPLOYMENT.instances[0], host=host)
         state = replace(HEALTHY, managers=(replace(manager, instance=instance.name),))
-        found = with_host_files(pool, replace(DEPLOYMENT, instances=(instance,)), state, timeout_s=60)
-    assert (found.included, found.excluded) == ((IncludeFile(instance=instance.name, names=("Node1", "node2")),), ())
+        inspected = with_host_files(pool, replace(DEPLOYMENT, instances=(instance,)), state, timeout_s=60)
+    assert (inspected.included, inspected.excluded) == (
+        (IncludeFile(instance=instance.name, names=("Node1", "node2")),),
+        (),
+    )

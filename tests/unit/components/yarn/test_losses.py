@@ -26,13 +26,13 @@ for number in (1, 2):
 def measured(
     state: YarnState, targets: Collection[Target], accepted: Collection[str] = ()
 ) -> list[tuple[int | None, str, str]]:
-    effects, found = losses.effects(lambda: state), []
+    effects, measurements = losses.effects(lambda: state), []
     for t in targets:
         step = Step(id="1", component="yarn", name=t.name, acts=t.acts, instance=t.instance, role=t.role, args=t.args)
         for effect in (effects.get(action) for action in t.acts):
             if isinstance(effect, Destroys):
-                found += effect.measure(LossQuery(step, [step], accepted=accepted))
-    return [(loss.amount, loss.unit, loss.rule) for loss in found]
+                measurements += effect.measure(LossQuery(step, [step], accepted=accepted))
+    return [(loss.amount, loss.unit, loss.rule) for loss in measurements]
 
 
 def test_a_drain_kills_containers_only_if_its_deadline_is_accepted() -> None:

@@ -14,23 +14,26 @@ from bdops.components.yarn.state import App
 from tests.support.yarn.builders import DATA
 
 
-def said(name: str) -> Any:
+def recorded_response(name: str) -> Any:
     return json.loads((DATA / "server" / f"{name}.json").read_text())
 
 
 def test_server_identities_are_parsed() -> None:
-    manager, node = parse.manager("a", said("info")), parse.nodemanager("b", said("node-info"))
+    manager, node = (
+        parse.manager("a", recorded_response("info")),
+        parse.nodemanager("b", recorded_response("node-info")),
+    )
     assert (manager.ha_state, manager.version, node.node_id) == ("active", "3.5.0", "node4.lab.test:8041")
-    assert parse.totals(said("metrics")).total_mb == 8192
+    assert parse.totals(recorded_response("metrics")).total_mb == 8192
 
 
 def test_nodes_come_in_order_with_their_health() -> None:
-    nodes = parse.nodes(said("nodes"))
+    nodes = parse.nodes(recorded_response("nodes"))
     assert [n.state for n in nodes] == ["RUNNING", "RUNNING", "RUNNING", "DECOMMISSIONING"]
     assert nodes[2].health.startswith("1/2 local-dirs have errors: [ /data/local1")
 
 
-@pytest.mark.parametrize("page", [said("no-nodes"), {"nodes": None}, {"nodes": {"node": []}}])
+@pytest.mark.parametrize("page", [recorded_response("no-nodes"), {"nodes": None}, {"nodes": {"node": []}}])
 def test_every_form_of_an_empty_node_list_is_parsed(page: Any) -> None:
     assert parse.nodes(page) == ()
 
@@ -43,7 +46,7 @@ def test_what_an_old_version_lacks_is_not_zero() -> None:
 
 
 def test_the_leaves_of_the_capacity_scheduler_have_their_limits() -> None:
-    queues = {q.path: q for q in parse.queues(said("scheduler"))}
+    queues = {q.path: q for q in parse.queues(recorded_response("scheduler"))}
     assert sorted(queues) == ["root.batch", "root.default", "root.small"]
     assert (queues["root.small"].masters_mb, queues["root.small"].masters_limit_mb) == (256, 128)
 
@@ -69,7 +72,7 @@ def test_garbage_does_not_count_as_heap() -> None:
 
 
 def test_a_failed_master_is_identified_by_its_exit_code() -> None:
-    (failed,) = (parse.app(a) for a in parse.items(said("apps"), "apps", "app") if a["state"] == "FAILED")
+    (failed,) = (parse.app(a) for a in parse.items(recorded_response("apps"), "apps", "app") if a["state"] == "FAILED")
     assert failure_cause(failed) == "exited with exitCode: 3"
 
 

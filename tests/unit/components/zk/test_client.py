@@ -161,18 +161,18 @@ class TestFourLetterWords:
         assert error.code == "ZK_TLS"
         assert "certificate" in error.message
 
-    def test_tls_against_a_plaintext_port_says_so(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
+    def test_tls_against_a_plaintext_port_is_explained(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
         with serving(answers("This is not TLS")) as port:
             error = error_of(lambda: ask(port, tls_context(tls[0])))
         assert error.code == "ZK_TLS"
         assert error.hint is not None
         assert "remove `tls`" in error.hint
 
-    def test_tls_against_a_port_that_hangs_up_says_so(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
+    def test_tls_against_a_port_that_hangs_up_is_explained(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
         with serving(lambda connection: None) as port:
             assert error_of(lambda: ask(port, tls_context(tls[0]))).code == "ZK_TLS"
 
-    def test_plaintext_against_a_tls_port_says_so(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
+    def test_plaintext_against_a_tls_port_is_explained(self, tls: tuple[Tls, ssl.SSLContext]) -> None:
         with serving(answers(SRVR), tls=tls[1]) as port:
             error = error_of(lambda: ask(port))
         assert error.code == "ZK_TLS"
@@ -227,7 +227,7 @@ class TestAdminServer:
             assert admin.ask("leader")["leader_id"] == 3
         assert connections == 1
 
-    def test_a_server_without_a_quorum_says_so_with_http_200(self) -> None:
+    def test_a_server_without_a_quorum_reports_it_with_http_200(self) -> None:
         error = "This ZooKeeper instance is not currently serving requests"
         with serving(http({"monitor": admin_json("monitor", error=error)})) as port:
             assert error_of(lambda: ask_admin(port)).code == "ZK_NOT_SERVING"

@@ -31,7 +31,7 @@ def ask(state: ZkState, *numbers: int, accepted: tuple[str, ...] = ()) -> GateRe
     return evaluate(gate_facts(state), [name_of(n) for n in numbers], accepted)
 
 
-def told(answer: GateResult) -> set[tuple[str, str, bool]]:
+def rules_of(answer: GateResult) -> set[tuple[str, str, bool]]:
     """Return each reason's rule, verdict and whether it can be accepted."""
     return {(r.rule, r.verdict.value, r.acceptable) for r in answer.reasons}
 
@@ -44,7 +44,7 @@ def follows_another() -> ZkState:
     return change(state_of("leader", "follower", "follower"), 3, leader_id=9)
 
 
-def untold(**fields: object) -> ZkState:
+def with_unreported(**fields: object) -> ZkState:
     return change(state_of("leader", "follower", "follower"), 1, **fields)
 
 
@@ -195,18 +195,26 @@ TABLE: dict[str, tuple[Callable[[], ZkState], tuple[int, ...], set[tuple[str, st
     ),
     "one that follows another leader": (follows_another, (2,), {("ZK_LEADER", "wait", False)}),
     "no synced followers told": (
-        lambda: untold(synced_followers=None),
+        lambda: with_unreported(synced_followers=None),
         (2,),
         {("ZK_LEADER_UNTOLD", "unknown", True)},
     ),
-    "no pending syncs told": (lambda: untold(pending_syncs=None), (2,), {("ZK_LEADER_UNTOLD", "unknown", True)}),
-    "the leader counts fewer": (lambda: untold(synced_followers=1), (2,), {("ZK_SYNCED_FOLLOWERS", "wait", True)}),
+    "no pending syncs told": (
+        lambda: with_unreported(pending_syncs=None),
+        (2,),
+        {("ZK_LEADER_UNTOLD", "unknown", True)},
+    ),
+    "the leader counts fewer": (
+        lambda: with_unreported(synced_followers=1),
+        (2,),
+        {("ZK_SYNCED_FOLLOWERS", "wait", True)},
+    ),
     "the leader counts one that refuses connections": (
         lambda: change(state_of("leader", "follower", "refused"), 1, synced_followers=2),
         (3,),
         {("ZK_SYNCED_FOLLOWERS", "unknown", True)},
     ),
-    "syncs are pending": (lambda: untold(pending_syncs=3), (2,), {("ZK_PENDING_SYNCS", "wait", True)}),
+    "syncs are pending": (lambda: with_unreported(pending_syncs=3), (2,), {("ZK_PENDING_SYNCS", "wait", True)}),
     "beside one that has lost data": (lost_data, (1,), {("ZK_DATA_DIFFERS", "refuse", True)}),
     "the one that has lost data": (lost_data, (3,), set()),
     "beside one that nobody can call": (
@@ -287,7 +295,7 @@ TABLE: dict[str, tuple[Callable[[], ZkState], tuple[int, ...], set[tuple[str, st
 @pytest.mark.parametrize("case", TABLE)
 def test_the_gate_gives_the_expected_reasons(case: str) -> None:
     make, numbers, expected = TABLE[case]
-    assert told(ask(make(), *numbers)) == expected
+    assert rules_of(ask(make(), *numbers)) == expected
 
 
 def test_every_rule_has_a_case() -> None:
@@ -374,9 +382,9 @@ def test_an_allowed_stop_keeps_the_quorum_whatever_risks_are_accepted(
 @given(ensembles())
 def test_an_unknown_server_blocks_stopping_the_others(conditions: list[Condition]) -> None:
     facts = gate_facts(state_of(*conditions))
-    told = not all(c in ERRORS or c in ("stranger", "observer refused") for c in conditions)
+    reported = not all(c in ERRORS or c in ("stranger", "observer refused") for c in conditions)
     # An unlisted member is known as long as any server reports the configuration.
-    doubtful = ("silent", "garbage", "zxid missing", *(("stranger",) if told else ()))
+    doubtful = ("silent", "garbage", "zxid missing", *(("stranger",) if reported else ()))
     unknown = {n for n, c in enumerate(conditions, start=1) if c in doubtful}
     for n in candidates(conditions):
         if unknown - {n} and not conditions[n - 1].endswith("refused"):

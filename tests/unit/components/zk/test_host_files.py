@@ -99,8 +99,8 @@ def dynamic(number: int, *, name: str = "zoo.cfg.dynamic", changed: bool = False
     """Return the host of a server whose dynamic configuration has `0.0.0.0` as its own address."""
     members = lines(1, 2, 3).replace(f"=node{number}:", "=0.0.0.0:")
     output = "".join(f"+{line}\n" for line in members.splitlines())
-    says = host(f"reconfigEnabled=true\ndynamicConfigFile=/conf/{name}", number)
-    return says.replace("@myid", f"@members {999999 if changed else 900000} /conf/{name}\n{output}@myid")
+    report = host(f"reconfigEnabled=true\ndynamicConfigFile=/conf/{name}", number)
+    return report.replace("@myid", f"@members {999999 if changed else 900000} /conf/{name}\n{output}@myid")
 
 
 def test_a_dynamic_file_written_by_zookeeper_is_the_running_config() -> None:

@@ -47,32 +47,32 @@ def zookeeper(answers: Answers) -> Handler:
 
         read()
         send(struct.pack(">iiqi16s?", 0, 10_000, 7, 16, bytes(16), False))
-        said = 0
+        step = 0
         while True:
             body = read()
             xid, kind = struct.unpack_from(">ii", body)
             if kind != SASL:
                 send(struct.pack(">iqi", xid, 1, LOGIN_WANTED if kind != CLOSE else OK))
                 continue
-            answer = answers(said, body[12:])
+            answer = answers(step, body[12:])
             if answer is None:
                 return
             error, token = answer
             send(struct.pack(">iqii", xid, 0, error, -1 if token is None else len(token)) + (token or b""))
-            said += 1
+            step += 1
 
     return handle
 
 
-def well(said: int, token: bytes) -> Answer:
+def well(step: int, token: bytes) -> Answer:
     """Act as a server that accepts the user bob with the password `secret`."""
-    if said == 0:
+    if step == 0:
         return OK, CHALLENGE
     own = DigestMd5("bob", "secret", DIGEST_SERVICE, DIGEST_HOST)
-    found = re.search(rb'cnonce="(\w+)".*response=(\w+)', token)
-    assert found
-    right, proof = own._response("zk-sasl-md5", "abc", found[1].decode())
-    return (OK, f"rspauth={proof}".encode()) if found[2] in right else (AUTH_FAILED, None)
+    match = re.search(rb'cnonce="(\w+)".*response=(\w+)', token)
+    assert match
+    right, proof = own._response("zk-sasl-md5", "abc", match[1].decode())
+    return (OK, f"rspauth={proof}".encode()) if match[2] in right else (AUTH_FAILED, None)
 
 
 @pytest.fixture
@@ -122,16 +122,16 @@ def test_a_password_login_succeeds(bob: Sasl) -> None:
 
 
 def test_an_ipv6_address_works(bob: Sasl) -> None:
-    with servers(bob, well) as (one,):
-        named = replace(one, host=replace(one.host, address="::1"))
+    with servers(bob, well) as (connected,):
+        named = replace(connected, host=replace(connected.host, address="::1"))
         with pytest.raises(Unreachable, match="no server granted a session"), session([named], timeout_s=1):
             pass
 
 
 def test_a_host_name_with_capitals_works(bob: Sasl) -> None:
     """Kazoo converts host names to lowercase."""
-    with servers(bob, well) as (one,):
-        named = replace(one, host=replace(one.host, address="LocalHost"))
+    with servers(bob, well) as (connected,):
+        named = replace(connected, host=replace(connected.host, address="LocalHost"))
         with session([named], timeout_s=4) as client:
             assert client.connected
 
@@ -139,11 +139,11 @@ def test_a_host_name_with_capitals_works(bob: Sasl) -> None:
 @pytest.mark.parametrize(
     ("answers", "message", "hint"),
     [
-        (lambda said, _: (OK, None), "the server has no SASL", "java.security.auth.login.config"),
-        (lambda said, _: (AUTH_FAILED, None), "does not support DIGEST-MD5", "GSSAPI"),
-        (lambda said, _: (LOGIN_WANTED, None), "does not support DIGEST-MD5", "GSSAPI"),
-        (lambda said, _: (OK, b"garbage"), "failed to authenticate itself", ""),
-        (lambda said, _: (OK, CHALLENGE) if said == 0 else (OK, None), "with this password", "sasl.user"),
+        (lambda step, _: (OK, None), "the server has no SASL", "java.security.auth.login.config"),
+        (lambda step, _: (AUTH_FAILED, None), "does not support DIGEST-MD5", "GSSAPI"),
+        (lambda step, _: (LOGIN_WANTED, None), "does not support DIGEST-MD5", "GSSAPI"),
+        (lambda step, _: (OK, b"garbage"), "failed to authenticate itself", ""),
+        (lambda step, _: (OK, CHALLENGE) if step == 0 else (OK, None), "with this password", "sasl.user"),
     ],
 )
 def test_a_refusal_is_reported_with_its_reason(bob: Sasl, answers: Answers, message: str, hint: str) -> None:
@@ -157,12 +157,15 @@ def test_a_refusal_is_reported_with_its_reason(bob: Sasl, answers: Answers, mess
 def test_a_connection_closed_during_the_login_is_retried(bob: Sasl) -> None:
     """Old servers refuse this way, and so does one that has just lost its leader."""
     cut = [True, True]
-    with servers(bob, lambda *said: None if cut and cut.pop() else well(*said)) as one, session(one, timeout_s=8) as it:
+    with (
+        servers(bob, lambda *args: None if cut and cut.pop() else well(*args)) as connected,
+        session(connected, timeout_s=8) as it,
+    ):
         assert it.connected
     with (
-        servers(bob, lambda *_: None) as one,
+        servers(bob, lambda *_: None) as connected,
         pytest.raises(Unreachable, match="closed the connection during authentication"),
-        session(one, timeout_s=1),
+        session(connected, timeout_s=1),
     ):
         pass
 
@@ -182,8 +185,11 @@ def test_missing_credentials_are_reported() -> None:
 
 def test_one_refusing_server_is_skipped_if_another_accepts(bob: Sasl) -> None:
     for _ in range(4):  # The order must not matter.
-        with servers(bob, well, lambda said, _: (AUTH_FAILED, None)) as ensemble, session(ensemble, timeout_s=8) as one:
-            assert one.connected
+        with (
+            servers(bob, well, lambda step, _: (AUTH_FAILED, None)) as ensemble,
+            session(ensemble, timeout_s=8) as connected,
+        ):
+            assert connected.connected
 
 
 def test_a_server_that_requires_a_login_is_reported() -> None:

@@ -14,7 +14,7 @@ from bdops.core.model import Deployment
 from bdops.core.plan import Step, Target
 from bdops.snapshots.record import CREATE, RESTORE
 from tests.support.zk.builders import state_of
-from tests.support.zk.snapshots import ASKED, ONE
+from tests.support.zk.snapshots import ASKED, RECORD
 
 
 def query(targets: tuple[Target, ...], action: str) -> LossQuery:
@@ -23,7 +23,7 @@ def query(targets: tuple[Target, ...], action: str) -> LossQuery:
 
 
 def test_a_restore_is_saved_by_a_held_snapshot() -> None:
-    targets = plan_restore(ONE, "prod", [Target(name="node1", acts=("restart",))], ASKED).targets
+    targets = plan_restore(RECORD, "prod", [Target(name="node1", acts=("restart",))], ASKED).targets
     assert snapshot_before(query(targets, RESTORE)) == "prod-before-20260301-040506"
     assert query(targets, CREATE).step.args["hold"]
 
@@ -31,12 +31,12 @@ def test_a_restore_is_saved_by_a_held_snapshot() -> None:
 def test_an_import_is_saved_only_if_its_job_takes_a_snapshot(tmp_path: Path) -> None:
     file = tmp_path / "config.json"
     file.write_bytes(b"".join(export_lines([], "/config", "live", Exported())))
-    vault = ZkRepository.of(
+    repository = ZkRepository.of(
         tmp_path / "snapshots", Deployment(cluster="prod", component="zk", instances=(), settings=None)
     )
-    saved = plan_import(file, None, overwrite=True, before=snapshot_before_import(vault, file, ASKED)).targets
+    saved = plan_import(file, None, overwrite=True, before=snapshot_before_import(repository, file, ASKED)).targets
     assert [(target.acts, target.rank) for target in saved] == [((CREATE,), 0), ((RESTORE,), 1)]
-    assert (saved[0].args["destination"], bool(saved[0].args["hold"])) == (vault.destination, True)
+    assert (saved[0].args["destination"], bool(saved[0].args["hold"])) == (repository.destination, True)
     assert snapshot_before(query(saved, RESTORE)) == saved[0].name
     assert snapshot_before(query(plan_import(file, None, overwrite=True).targets, RESTORE)) is None
 

@@ -84,7 +84,7 @@ def test_srvr_gives_mode_zxid_and_latency() -> None:
     assert (fields["requests_received"], fields["connections"], fields["znodes"]) == (6, 1, 5)
 
 
-def test_a_read_only_server_says_so_in_srvr() -> None:
+def test_a_read_only_server_is_recognized_in_srvr() -> None:
     fields = parse.srvr_fields(SRVR.replace("Mode: follower", "Mode: read-only"))
     assert fields["mode"] == "read-only"
     assert fields["read_only"] is True
@@ -162,6 +162,6 @@ def test_lag_is_counted_within_an_epoch(follower: str, leader: str, behind: int)
 
 def test_conf_gives_the_group_and_weight_of_each_voter() -> None:
     more = "".join(f"server.{n}=10.0.0.{n}:2888:3888:participant\n" for n in (3, 4))
-    told = f"{CONF}\n{more}group.1=1:2\ngroup.7=3:4\nweight.1=12\nweight.2=0\nweight.4=2\n"
-    found = {m.id: (m.group, m.weight) for m in parse.conf_fields(told)["members"] if m.role == "participant"}
-    assert found == {1: (1, 12), 2: (1, 0), 3: (7, 1), 4: (7, 2)}
+    response = f"{CONF}\n{more}group.1=1:2\ngroup.7=3:4\nweight.1=12\nweight.2=0\nweight.4=2\n"
+    weights = {m.id: (m.group, m.weight) for m in parse.conf_fields(response)["members"] if m.role == "participant"}
+    assert weights == {1: (1, 12), 2: (1, 0), 3: (7, 1), 4: (7, 2)}

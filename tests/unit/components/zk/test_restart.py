@@ -34,8 +34,8 @@ def names(state: ZkState) -> list[str]:
 
 
 def ordered(state: ZkState, verb: str = "restart") -> list[str]:
-    found = restart.targets(state, names(state), verb, verify_write=True)
-    return [t.name for t in sorted(found, key=lambda t: t.rank)]
+    targets = restart.targets(state, names(state), verb, verify_write=True)
+    return [t.name for t in sorted(targets, key=lambda t: t.rank)]
 
 
 def whole(state: ZkState, number: int) -> str:
@@ -70,27 +70,27 @@ class TestOrder:
 
     def test_leadership_is_rechecked_for_voters_but_not_observers(self) -> None:
         state = state_of("leader", "follower", "follower", "observer")
-        found = restart.targets(state, names(state), "restart", verify_write=True)
-        assert {(t.role, t.leader_last) for t in found} == {("voter", True), ("observer", False)}
+        targets = restart.targets(state, names(state), "restart", verify_write=True)
+        assert {(t.role, t.leader_last) for t in targets} == {("voter", True), ("observer", False)}
 
     def test_a_test_write_follows_a_restart_or_start_but_not_a_stop(self) -> None:
         state = state_of("leader", "follower", "follower")
-        acts = {
+        actions = {
             (verb, write): {
                 t.acts for t in restart.targets(state, names(state), verb, verify_write=write)
             }
             for verb in ("restart", "start", "stop")
             for write in (True, False)
         }  # fmt: skip
-        assert acts["restart", True] == {("restart", "verify-write")}
-        assert acts["start", True] == {("start", "verify-write")}
-        assert acts["restart", False] == {("restart",)}
-        assert acts["stop", True] == {("stop",)}
+        assert actions["restart", True] == {("restart", "verify-write")}
+        assert actions["start", True] == {("start", "verify-write")}
+        assert actions["restart", False] == {("restart",)}
+        assert actions["stop", True] == {("stop",)}
 
     def test_five_voters_restart_in_pairs_and_the_leader_alone(self) -> None:
         state = state_of("leader", *["follower"] * 4)
-        found = restart.targets(state, names(state), "restart", verify_write=True)
-        waves = steps_in_waves("zk", found, gate_facts(state))
+        targets = restart.targets(state, names(state), "restart", verify_write=True)
+        waves = steps_in_waves("zk", targets, gate_facts(state))
         assert [[s.name for s in wave] for wave in waves] == [
             [name_of(2), name_of(3)],
             [name_of(4), name_of(5)],
@@ -103,10 +103,10 @@ class TestOrder:
         self, voters: list[Condition], observers: list[Condition]
     ) -> None:
         state = state_of(*voters, *observers)
-        found = ordered(state)
-        assert sorted(found) == sorted(names(state))
-        assert found[-1] == name_of(voters.index("leader") + 1)
-        assert found == ordered(replace(state, expected=tuple(reversed(state.expected or ()))))
+        targets = ordered(state)
+        assert sorted(targets) == sorted(names(state))
+        assert targets[-1] == name_of(voters.index("leader") + 1)
+        assert targets == ordered(replace(state, expected=tuple(reversed(state.expected or ()))))
 
 
 class TestLeader:
@@ -157,24 +157,24 @@ class TestWhole:
 
 
 class TestConsequences:
-    def said(self, state: ZkState, verb: str, *numbers: int) -> str:
+    def consequences(self, state: ZkState, verb: str, *numbers: int) -> str:
         return "\n".join(restart.consequences(state, [name_of(n) for n in numbers], verb))
 
     def test_the_plan_reports_moving_clients_and_an_election(self) -> None:
         state = state_of("leader", "follower", "follower")
-        said = self.said(state, "restart", 1, 2)
-        assert "30 client connections will move to another server (node1 10, node2 20)" in said
-        assert "node1 is the leader and stops last: one election" in said
-        assert "election" not in self.said(state, "restart", 2, 3)
+        text = self.consequences(state, "restart", 1, 2)
+        assert "30 client connections will move to another server (node1 10, node2 20)" in text
+        assert "node1 is the leader and stops last: one election" in text
+        assert "election" not in self.consequences(state, "restart", 2, 3)
 
     def test_the_plan_reports_what_remains_after_a_stop(self) -> None:
         state = state_of("leader", "follower", "follower")
-        assert "2 of 3 voters in sync, 2 needed: 0 more may fail" in self.said(state, "stop", 2)
-        assert self.said(state, "start", 2) == ""
-        assert "votes" not in self.said(state_of("leader", "follower", "follower", "observer"), "stop", 4)
+        assert "2 of 3 voters in sync, 2 needed: 0 more may fail" in self.consequences(state, "stop", 2)
+        assert self.consequences(state, "start", 2) == ""
+        assert "votes" not in self.consequences(state_of("leader", "follower", "follower", "observer"), "stop", 4)
 
     def test_restarting_a_standalone_server_is_an_outage(self) -> None:
-        assert "nothing is served until it is back" in self.said(saved("standalone"), "restart", 1)
+        assert "nothing is served until it is back" in self.consequences(saved("standalone"), "restart", 1)
 
 
 class TestDriver:

@@ -67,12 +67,12 @@ def nodes(snapshot: bytes) -> dict[str, Node]:
 
 def test_the_merged_tree_has_the_servers_digest() -> None:
     """The logs cover writes, deletions, sequential and ephemeral znodes, ACLs, and successful and failed multis."""
-    told, mine = (
+    expected, actual = (
         summarize(io.BytesIO((FILES / "told.zksnap").read_bytes())),
         summarize(io.BytesIO(tree(*LOGS, until=LAST))),
     )
-    assert told.digest_agrees is True
-    assert (mine.digest, mine.acl_digest, mine.znodes) == (told.digest, told.acl_digest, told.znodes)
+    assert expected.digest_agrees is True
+    assert (actual.digest, actual.acl_digest, actual.znodes) == (expected.digest, expected.acl_digest, expected.znodes)
 
 
 @pytest.mark.parametrize("at", [0x100000003, 0x100000009, 0x100000013, 0x10000001E])
@@ -80,8 +80,8 @@ def test_transactions_already_in_the_snapshot_can_be_replayed(at: int) -> None:
     """A snapshot contains some of the writes made after it started."""
     whole = tree(*LOGS, until=LAST)
     for since in (at, at - 3):
-        found = summarize(io.BytesIO(tree(*LOGS, until=LAST, snapshot=tree(*LOGS, until=at), since=since)))
-        assert found.digest == summarize(io.BytesIO(whole)).digest
+        actual = summarize(io.BytesIO(tree(*LOGS, until=LAST, snapshot=tree(*LOGS, until=at), since=since)))
+        assert actual.digest == summarize(io.BytesIO(whole)).digest
 
 
 @pytest.mark.parametrize(
@@ -100,9 +100,9 @@ def test_ephemerals_exist_until_their_session_ends() -> None:
 
 def test_a_new_servers_tree_comes_from_its_logs_alone() -> None:
     """ZooKeeper 3.4 writes its first snapshot late. These files are from 3.9, which has one more znode."""
-    found, whole = nodes(tree(*LOGS, until=LAST, snapshot=new_tree())), nodes(tree(*LOGS, until=LAST))
-    assert set(whole) - set(found) == {"/zookeeper/config"}
-    assert found["/app"] == whole["/app"]
+    actual, whole = nodes(tree(*LOGS, until=LAST, snapshot=new_tree())), nodes(tree(*LOGS, until=LAST))
+    assert set(whole) - set(actual) == {"/zookeeper/config"}
+    assert actual["/app"] == whole["/app"]
 
 
 def test_a_missing_last_log_is_an_error() -> None:
@@ -248,21 +248,21 @@ def test_the_zxid_is_read_after_the_snapshot_is_complete(tmp_path: Path, monkeyp
     instance: Any = SimpleNamespace(service=None, host=SimpleNamespace(name="h"))
     hosts: Any = ThisMachine()
     with tree_of_files(hosts, instance, copies, position, lambda _: None) as (until, parts):
-        found = b"".join(parts)
+        actual = b"".join(parts)
     assert until == LAST
-    assert summarize(io.BytesIO(found)).digest == summarize(io.BytesIO(tree(*LOGS, until=LAST))).digest
+    assert summarize(io.BytesIO(actual)).digest == summarize(io.BytesIO(tree(*LOGS, until=LAST))).digest
 
 
 def test_copies_of_two_clusters_are_separate_and_abandoned_ones_are_removed(tmp_path: Path) -> None:
-    one, other = (SnapshotDirectory(tmp_path / "shared", "zk", cluster) for cluster in ("one", "other"))
-    with one.copies("a") as mine, other.copies("a") as theirs:
-        (mine / "snapshot.0").write_bytes(b"1")
+    first, other = (SnapshotDirectory(tmp_path / "shared", "zk", cluster) for cluster in ("one", "other"))
+    with first.copies("a") as ours, other.copies("a") as theirs:
+        (ours / "snapshot.0").write_bytes(b"1")
         assert not list(theirs.iterdir())
-        assert mine.stat().st_mode & 0o777 == mine.parent.stat().st_mode & 0o777 == 0o700
-        assert one.strays() == tuple(sorted((mine.name, theirs.name)))
-        one.discard_unfinished("a")
-        assert not mine.exists()
-    assert not list(one.folder.iterdir())
+        assert ours.stat().st_mode & 0o777 == ours.parent.stat().st_mode & 0o777 == 0o700
+        assert first.strays() == tuple(sorted((ours.name, theirs.name)))
+        first.discard_unfinished("a")
+        assert not ours.exists()
+    assert not list(first.folder.iterdir())
 
 
 def test_only_the_newest_of_thousands_of_files_are_listed(tmp_path: Path) -> None:
@@ -272,5 +272,7 @@ def test_only_the_newest_of_thousands_of_files_are_listed(tmp_path: Path) -> Non
             (tmp_path / name).write_bytes(b"x")
             os.utime(tmp_path / name, (number, number))
     done = subprocess.run(("sh", "-c", _LIST, "x", str(tmp_path)), capture_output=True, text=True, check=True)
-    for one in (True, False):
-        assert sorted(f.zxid for f in parse_listing(done.stdout) if f.is_snapshot is one) == list(range(201, 301))
+    for is_snapshot in (True, False):
+        assert sorted(f.zxid for f in parse_listing(done.stdout) if f.is_snapshot is is_snapshot) == list(
+            range(201, 301)
+        )

@@ -41,20 +41,20 @@ from tests.support.zk.snapshots import SMALL, exported, node, trees
 
 @given(trees())
 def test_an_export_is_json_and_is_read_line_by_line(nodes: list[Node]) -> None:
-    text, told = exported(nodes)
+    text, totals = exported(nodes)
     entries = list(read_export(io.StringIO(text, newline="\n"), "x"))
     wanted = [n for n in nodes if not n.ephemeral and not (n.path + b"/").startswith(b"/zookeeper/")]
     assert [(e.path, e.data, e.acl) for e in entries] == [(n.name, n.data, n.acl) for n in wanted]
     document = json.loads(text)
-    assert len(document["znodes"]) == len(entries) == told.znodes
-    assert document["ephemerals_left_out"] == told.ephemeral_count
+    assert len(document["znodes"]) == len(entries) == totals.znodes
+    assert document["ephemerals_left_out"] == totals.ephemeral_count
 
 
 def test_an_export_of_a_subtree_begins_at_its_root() -> None:
-    text, told = exported([node(""), node("/a", b"\xff\0"), node("/a/b", owner=5), node("/a/c"), node("/ab")], "/a")
+    text, totals = exported([node(""), node("/a", b"\xff\0"), node("/a/b", owner=5), node("/a/c"), node("/ab")], "/a")
     assert [e.path for e in read_export(text.splitlines(), "x")] == ["/", "/c"]
     assert json.loads(text)["znodes"][0]["data_base64"] == "/wA="
-    assert told.ephemerals == ["/a/b"]
+    assert totals.ephemerals == ["/a/b"]
 
 
 @pytest.mark.parametrize(
@@ -94,7 +94,7 @@ def test_an_export_is_atomic_and_replaces_no_file(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("status", "code", "says"),
+    ("status", "code", "message"),
     [
         (401, "ZK_NO_AUTH", "Auth info is missing"),
         (403, "ZK_NO_AUTH", "HTTP 403"),
@@ -103,11 +103,11 @@ def test_an_export_is_atomic_and_replaces_no_file(tmp_path: Path) -> None:
         (404, "ZK_COMMAND_FAILED", "HTTP 404"),
     ],
 )
-def test_admin_server_refusals_are_explained(status: int, code: str, says: str) -> None:
+def test_admin_server_refusals_are_explained(status: int, code: str, message: str) -> None:
     body = b'{"command": "snapshot", "error": "Auth info is missing for the command"}' if status == 401 else b"<html>"
     error = refusal("snapshot", status, body, "here")
     assert error.code == code
-    assert says in error.message
+    assert message in error.message
     assert error.hint
     assert isinstance(error, BdopsError)
 
@@ -148,14 +148,14 @@ def test_bytes_pass_through_unchanged_while_they_are_parsed() -> None:
 
 
 def test_a_record_detects_a_different_summary() -> None:
-    found = summarize(io.BytesIO(SMALL))
+    summary = summarize(io.BytesIO(SMALL))
     record = SnapshotRecord(
-        id="x", destination="/d", what=(), taken_at=datetime.now(UTC), status="complete", state=facts(found)
+        id="x", destination="/d", what=(), taken_at=datetime.now(UTC), status="complete", state=facts(summary)
     )
-    assert facts(found)["consistent"] is True
-    assert differences(record, found) == ""
-    found.znodes += 1
-    assert "znodes" in differences(record, found)
+    assert facts(summary)["consistent"] is True
+    assert differences(record, summary) == ""
+    summary.znodes += 1
+    assert "znodes" in differences(record, summary)
 
 
 @pytest.fixture
@@ -190,8 +190,8 @@ def test_a_damaged_snapshot_stops_counting_but_stays_held(repository: ZkReposito
     repository.files.mark("one", {"kind": "hold", "reason": "audit"})
     with pytest.raises(OperationFailed, match="SHA-256"):
         repository.verify(record)
-    (found,) = repository.records()
-    assert (found.good, found.hold) == (False, "audit")
+    (stored,) = repository.records()
+    assert (stored.good, stored.hold) == (False, "audit")
 
 
 def test_a_snapshot_that_differs_from_its_record_is_damaged(repository: ZkRepository) -> None:
@@ -232,8 +232,8 @@ def test_only_read_errors_are_blamed_on_the_snapshot(repository: ZkRepository) -
 
 
 def test_a_rate_limited_request_is_retried() -> None:
-    told: list[str] = []
-    context = SimpleNamespace(waiting=told.append, wait=lambda seconds: None)
+    messages: list[str] = []
+    context = SimpleNamespace(waiting=messages.append, wait=lambda seconds: None)
     answers = iter((RateLimited("too early"), RateLimited("too early"), "taken"))
 
     def call() -> str:
@@ -243,7 +243,7 @@ def test_a_rate_limited_request_is_retried() -> None:
         raise answer
 
     assert retry_rate_limited(call, "node1 to take another", context) == "taken"  # type: ignore[arg-type]
-    assert told == ["node1 to take another: its rate is limited"] * 2
+    assert messages == ["node1 to take another: its rate is limited"] * 2
 
 
 def test_clients_are_parsed_from_the_admin_servers_response() -> None:

@@ -25,11 +25,11 @@ class OneByOne(io.BytesIO):
 
 
 def test_a_real_file_has_the_digest_that_its_server_recorded() -> None:
-    found = summarize(io.BytesIO(SMALL))
-    assert found.digest_agrees is True
-    assert found.digest == found.stored_digest
-    assert (found.znodes, found.ephemerals, found.sessions, found.last_zxid) == (14, 1, 1, 14)
-    assert found.bytes == len(SMALL)
+    summary = summarize(io.BytesIO(SMALL))
+    assert summary.digest_agrees is True
+    assert summary.digest == summary.stored_digest
+    assert (summary.znodes, summary.ephemerals, summary.sessions, summary.last_zxid) == (14, 1, 1, 14)
+    assert summary.bytes == len(SMALL)
 
 
 def test_a_real_file_is_parsed() -> None:
@@ -105,18 +105,18 @@ def test_the_diff_equals_a_diff_of_dictionaries(before: list[Node], after: list[
         }
 
     old, new = seen(before), seen(after)
-    with diff_trees(before, after) as found:
-        told = {d.path: d.change for d in found.differences()}
-    assert {p for p, c in told.items() if c == "added"} == new.keys() - old.keys()
-    assert {p for p, c in told.items() if c == "removed"} == old.keys() - new.keys()
+    with diff_trees(before, after) as diff:
+        changes = {d.path: d.change for d in diff.differences()}
+    assert {p for p, c in changes.items() if c == "added"} == new.keys() - old.keys()
+    assert {p for p, c in changes.items() if c == "removed"} == old.keys() - new.keys()
     both = old.keys() & new.keys()
-    assert {p for p, c in told.items() if "data" in c} == {p for p in both if old[p][0] != new[p][0]}
-    assert {p for p, c in told.items() if "acl" in c} == {p for p in both if old[p][1] != new[p][1]}
+    assert {p for p, c in changes.items() if "data" in c} == {p for p in both if old[p][0] != new[p][0]}
+    assert {p for p, c in changes.items() if "acl" in c} == {p for p in both if old[p][1] != new[p][1]}
 
 
 def test_the_diff_reports_how_many_znodes_it_compared() -> None:
-    with diff_trees([node(""), node("/a"), node("/e", owner=5)], [node("")]) as found:
-        assert (found.totals.before, found.totals.after) == (2, 1)
+    with diff_trees([node(""), node("/a"), node("/e", owner=5)], [node("")]) as diff:
+        assert (diff.totals.before, diff.totals.after) == (2, 1)
 
 
 def test_a_database_error_fails_the_comparison() -> None:
@@ -129,10 +129,10 @@ def test_a_database_error_fails_the_comparison() -> None:
 def test_the_diff_honors_the_root_and_ephemerals_options() -> None:
     old = [node(""), node("/a"), node("/a/x", b"1"), node("/ab", b"1")]
     new = [node(""), node("/a"), node("/a/x", b"2"), node("/a/e", owner=5), node("/ab", b"2")]
-    with diff_trees(old, new, root="/a") as found:
-        assert [(d.path, d.change) for d in found.differences()] == [("/a/x", "data")]
-    with diff_trees(old, new, root="/a", ephemerals=True) as found:
-        assert [(d.path, d.kind) for d in found.differences()] == [("/a/e", "ephemeral"), ("/a/x", "persistent")]
+    with diff_trees(old, new, root="/a") as diff:
+        assert [(d.path, d.change) for d in diff.differences()] == [("/a/x", "data")]
+    with diff_trees(old, new, root="/a", ephemerals=True) as diff:
+        assert [(d.path, d.kind) for d in diff.differences()] == [("/a/e", "ephemeral"), ("/a/x", "persistent")]
 
 
 def test_zookeepers_own_znodes_are_excluded_from_a_subtree() -> None:
@@ -141,8 +141,8 @@ def test_zookeepers_own_znodes_are_excluded_from_a_subtree() -> None:
 
 
 def test_an_acl_reads_the_same_in_any_order() -> None:
-    one, two = Acl(31, "digest", "a:b"), Acl(1, "world", "anyone")
-    assert acl_text((one, two)) == acl_text((two, one)) == "digest:a:b:rwcda, world:anyone:r"
+    first, second = Acl(31, "digest", "a:b"), Acl(1, "world", "anyone")
+    assert acl_text((first, second)) == acl_text((second, first)) == "digest:a:b:rwcda, world:anyone:r"
 
 
 @given(trees())
@@ -174,9 +174,9 @@ def test_the_lasting_digest_ignores_expired_ephemerals(nodes: list[Node]) -> Non
 )
 def test_a_different_tree_is_detected_after_a_restore(other: list[Node]) -> None:
     wanted = summarize(io.BytesIO(written([node(""), node("/a", b"1")])))
-    found = summarize(io.BytesIO(written(other)))
-    assert set(differing(wanted, {"one": wanted, "two": found})) == {"two"}
-    assert describe_differences(wanted, found)
+    summary = summarize(io.BytesIO(written(other)))
+    assert set(differing(wanted, {"one": wanted, "two": summary})) == {"two"}
+    assert describe_differences(wanted, summary)
     assert not describe_differences(wanted, wanted)
 
 

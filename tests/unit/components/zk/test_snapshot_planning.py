@@ -18,15 +18,15 @@ from bdops.inventory.load import load_inventory
 from bdops.registry import settings
 from bdops.snapshots.record import COMPARE, CREATE, RESTORE
 from tests.support.zk.builders import state_of
-from tests.support.zk.snapshots import ASKED, ONE
+from tests.support.zk.snapshots import ASKED, RECORD
 
 
 def test_a_restore_saves_replaces_restarts_and_compares_in_that_order() -> None:
     restarts = [Target(name=f"node{n}", acts=("restart",), rank=n, role="server", note="") for n in range(3)]
-    found = plan_restore(ONE, "prod", restarts, ASKED)
-    assert found.replaces == "all data of prod"
-    assert [t.rank for t in found.targets] == [0, 1, 2, 3, 4, 5]
-    kept, restored, *others, compared = found.targets
+    proposal = plan_restore(RECORD, "prod", restarts, ASKED)
+    assert proposal.replaces == "all data of prod"
+    assert [t.rank for t in proposal.targets] == [0, 1, 2, 3, 4, 5]
+    kept, restored, *others, compared = proposal.targets
     assert (kept.name, kept.acts) == ("prod-before-20260301-040506", (GATE, CREATE))
     assert kept.args == {
         "by": "anna", "reason": "before one is restored", "restored_zxid": "0x1", "id": kept.name,

@@ -41,7 +41,7 @@ PLACED, BEGUN = (DirectoryContents(placed=True, aside=True),), (DirectoryContent
 
 
 @pytest.mark.parametrize(
-    ("one", "rule"),
+    ("inspection", "rule"),
     [
         (ServerInspection(process=STOPPED, serving=False, folders=(DirectoryContents(files=9),)), None),
         (ServerInspection(process=RUNNING, serving=True, names=["zookeeper"]), None),
@@ -57,8 +57,10 @@ PLACED, BEGUN = (DirectoryContents(placed=True, aside=True),), (DirectoryContent
         (ServerInspection(), UNKNOWN),
     ],
 )
-def test_only_a_stopped_empty_or_rebuilt_server_may_be_overwritten(one: ServerInspection, rule: str | None) -> None:
-    assert violated_rule(one) == rule
+def test_only_a_stopped_empty_or_rebuilt_server_may_be_overwritten(
+    inspection: ServerInspection, rule: str | None
+) -> None:
+    assert violated_rule(inspection) == rule
 
 
 @pytest.mark.parametrize(
@@ -122,8 +124,8 @@ def test_the_snapshot_replaces_the_data_and_can_be_rolled_back(server: Path) -> 
     assert (server / "data" / "bdops-aside-S" / "version-2" / "snapshot.1").read_text() == "snapshot.1"
     assert (server / "log" / "bdops-aside-S" / "version-2" / "log.1").read_text() == "log.1"
     (new.parent / "currentEpoch").write_text("0")
-    told = parse_contents(sh(data_directories._INSPECT, "S", server / "data", server / "log", server / "nowhere"))
-    assert [(f.there, f.myid, f.placed, f.files, f.non_snapshots, f.logs) for f in told] == [
+    contents = parse_contents(sh(data_directories._INSPECT, "S", server / "data", server / "log", server / "nowhere"))
+    assert [(f.there, f.myid, f.placed, f.files, f.non_snapshots, f.logs) for f in contents] == [
         (True, True, True, 2, 1, 0), (True, False, True, 0, 0, 0), (False, False, False, 0, 0, 0),
     ]  # fmt: skip
     assert sh(data_directories._PUT_BACK, "S", server / "data", server / "log") == "ok\n"
@@ -162,8 +164,8 @@ OLD = [
 
 def held(nodes: list[Any]) -> tuple[int, list[str]]:
     ours, theirs = (SnapshotReader(io.BytesIO(written(n))) for n in (OLD, nodes))
-    found = compare(ours, theirs, zxid=10)
-    return found.newer, found.unexplained
+    comparison = compare(ours, theirs, zxid=10)
+    return comparison.newer, comparison.unexplained
 
 
 def test_later_writes_are_distinguished_from_errors() -> None:
@@ -206,7 +208,7 @@ def test_servers_that_are_not_serving_are_named(conditions: Any, missing: str | 
 
 
 @pytest.mark.parametrize(
-    ("conditions", "found"),
+    ("conditions", "unlisted"),
     [
         (("leader", "follower", "stranger"), ["server.3"]),
         (("refused", "follower", "stranger"), ["server.3"]),
@@ -214,8 +216,8 @@ def test_servers_that_are_not_serving_are_named(conditions: Any, missing: str | 
         (("refused", "refused", "stranger"), []),
     ],
 )
-def test_an_unlisted_member_is_found_if_any_server_reports_it(conditions: Any, found: list[str]) -> None:
-    assert ensemble.unlisted_members(state_of(*conditions)) == found
+def test_an_unlisted_member_is_found_if_any_server_reports_it(conditions: Any, unlisted: list[str]) -> None:
+    assert ensemble.unlisted_members(state_of(*conditions)) == unlisted
 
 
 def test_a_single_directory_without_logs_is_not_trusted(server: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -223,12 +225,12 @@ def test_a_single_directory_without_logs_is_not_trusted(server: Path, monkeypatc
     monkeypatch.setattr(data_directories, "run_script", lambda pool, instance, script, words: sh(script, *words))
     both = str(server / "data"), str(server / "log")
 
-    def told(*named: str) -> DataDirectories | None:
+    def directories(*named: str) -> DataDirectories | None:
         instance: Any = SimpleNamespace(settings=SimpleNamespace(data_dirs=named))
         return data_directories._from_inventory(None, instance)  # type: ignore[arg-type]
 
-    assert told(*both) == told(*reversed(both)) == DataDirectories(data=both[0], log=both[1])
-    assert told(both[0]) is None
+    assert directories(*both) == directories(*reversed(both)) == DataDirectories(data=both[0], log=both[1])
+    assert directories(both[0]) is None
     (server / "data" / "version-2" / "log.2").write_text("")
-    assert told(both[0]) == DataDirectories(data=both[0], log=both[0])
-    assert told() is None
+    assert directories(both[0]) == DataDirectories(data=both[0], log=both[0])
+    assert directories() is None

@@ -131,12 +131,12 @@ def test_every_state_file_is_expected_and_every_expectation_has_a_file() -> None
 
 @pytest.mark.parametrize("name", EXPECTED)
 def test_each_state_has_exactly_the_expected_problems(name: str) -> None:
-    found = {
+    problems = {
         code: (r.severity.value, {f.object for f in r.objects})
         for code, r in results_of(name).items()
         if r.severity.value != "ok"
     }
-    assert found == EXPECTED[name]
+    assert problems == EXPECTED[name]
 
 
 def test_no_check_breaks_on_any_state() -> None:

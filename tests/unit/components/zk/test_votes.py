@@ -54,11 +54,11 @@ def test_the_spare_count_is_the_most_that_can_always_fail(weights: list[list[int
 def weighted(*weights: int, conditions: tuple[Condition, ...] = ("leader", "follower", "follower")) -> ZkState:
     """Return an ensemble with one group and these weights."""
     state = state_of(*conditions)
-    told = tuple(
+    members = tuple(
         replace(s, weighted=True, members=tuple(replace(m, group=1, weight=weights[m.id - 1]) for m in s.members or ()))
         for s in state.servers or ()
     )
-    return replace(state, servers=told)
+    return replace(state, servers=members)
 
 
 def answers(state: ZkState, *numbers: int, accepted: tuple[str, ...] = ()) -> tuple[Permission, set[str]]:
@@ -113,10 +113,10 @@ def test_status_check_and_gate_agree_on_every_saved_state(file: Path) -> None:
     facts = gate_facts(state)
     status = reports.status(state).facts
     quorum = checks_of(state)["ZK_QUORUM"]
-    told = {m.name: m.value for m in quorum.metrics}
+    metrics = {m.name: m.value for m in quorum.metrics}
     up = [s.name for s in state.servers or () if s.name.rpartition("/")[2] in (status["caught_up"] or ())]
-    if told:
-        assert (len(status["voters"]), len(up)) == (told["voters_configured"], told["voters_caught_up"])
+    if metrics:
+        assert (len(status["voters"]), len(up)) == (metrics["voters_configured"], metrics["voters_caught_up"])
     may_stop = status["may_stop"]
     alone = [evaluate(facts, [name]).verdict for name in up]
     if may_stop:
