@@ -7,7 +7,6 @@ from typing import Annotated
 
 import typer
 
-from bdops.checks.advice import Advice
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.rolling import AcceptRisk, accepted_risks
@@ -29,6 +28,8 @@ Index = Annotated[
 
 
 def _if_none(repository: str) -> str:
+    from bdops.checks.advice import Advice
+
     return str(Advice("es.backup.empty_repository", repository=repository).render())
 
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 def register(app: App) -> None:
     """Add the snapshot commands to `bdops hive`."""
-    verbs = snapshots_app(app, "hive", "the metastore's database")
+    verbs = snapshots_app(app, "hive", "metastore")
 
     @verbs.command()
     def create(
