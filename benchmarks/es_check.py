@@ -94,13 +94,13 @@ def measure(lab: Lab, runs: int) -> float:
     pids = {host: pid for host in HOSTS if (pid := lab.pid(PROGRAM, host))}
     deployment, masters_s = lab.deployment("es"), {}
     print(f"{'':36}{'master CPU':>12}{'all nodes':>12}{'requests':>10}{'bytes':>12}")
-    with counting_traffic() as traffic, closing(EsDriver(deployment)) as actor:
+    with counting_traffic() as traffic, closing(EsDriver(deployment)) as driver:
         actions: dict[str, Callable[[], object]] = {
             "cluster state, asked of the master": partial(
                 node_of(lab, master).get, STATE_PATH, STATE_PARAMS, timeout_s=CALL_S
             ),
             CHECK: partial(run_check, deployment),
-            "poll, state unchanged": partial(actor.read, timeout_s=CALL_S),
+            "poll, state unchanged": partial(driver.read, timeout_s=CALL_S),
         }
         for name, action in actions.items():
             cpu_s = cpu_per_run_s(action, pids, runs)

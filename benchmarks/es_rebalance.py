@@ -71,19 +71,19 @@ def outcome(state: EsState, moves: Sequence[ShardMove]) -> str:
 def compare(name: str, folder: Path, balancer: Balancer | None) -> list[str]:
     """Print the rows of a case; returns the bars that are not met."""
     state = cluster(**CASES[name])
-    found, ours, swapped = timed(state, folder), plan_rebalance(state, Goal()).moves, swaps(state)
+    timing, ours, swapped = timed(state, folder), plan_rebalance(state, Goal()).moves, swaps(state)
     bars = {
-        "bytes": found["moved_bytes"] <= size_of(swapped),
+        "bytes": timing["moved_bytes"] <= size_of(swapped),
         "second plan": not plan_rebalance(after(state, ours), Goal()).moves,
-        "time": name != MAIN or found["cpu_s"] <= MOST_S,
-        "gap": name != MAIN or (found["gap"] is not None and found["gap"] <= MOST_GAP),
+        "time": name != MAIN or timing["cpu_s"] <= MOST_S,
+        "gap": name != MAIN or (timing["gap"] is not None and timing["gap"] <= MOST_GAP),
     }
     missed = [bar for bar, met in bars.items() if not met]
-    gap = "-" if found["gap"] is None else f"{found['gap']:.1%}"
+    gap = "-" if timing["gap"] is None else f"{timing['gap']:.1%}"
     print(f"| {name} | nobody | {outcome(state, ())} | |")
     print(
-        f"| | bdops | {outcome(state, ours)} | {found['wall_s']:.1f} s, {found['cpu_s']:.1f} s of CPU,"
-        f" {found['peak_gib']:.2f} GiB, {gap} over the bound, left alone from {found['left_alone_from']:.2f};"
+        f"| | bdops | {outcome(state, ours)} | {timing['wall_s']:.1f} s, {timing['cpu_s']:.1f} s of CPU,"
+        f" {timing['peak_gib']:.2f} GiB, {gap} over the bound, left alone from {timing['left_alone_from']:.2f};"
         f" {'missed: ' + ', '.join(missed) if missed else 'met'} |"
     )
     print(f"| | swap script | {outcome(state, swapped)} | |", flush=True)

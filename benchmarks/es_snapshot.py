@@ -67,9 +67,9 @@ def take(node: Node) -> None:
 def size_of_one(node: Node) -> int:
     """The bytes that a snapshot has to copy, by one that is not throttled."""
     take(node)
-    found = node.get(f"_snapshot/{REPOSITORY}/{NAME}", {"index_details": "true"}, timeout_s=CALL_S)
+    response = node.get(f"_snapshot/{REPOSITORY}/{NAME}", {"index_details": "true"}, timeout_s=CALL_S)
     deleted(node)
-    return int(found["snapshots"][0]["index_details"][INDEX]["size_in_bytes"])
+    return int(response["snapshots"][0]["index_details"][INDEX]["size_in_bytes"])
 
 
 def raw_s(node: Node) -> float:

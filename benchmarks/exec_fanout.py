@@ -76,7 +76,7 @@ def main() -> int:
         for _ in range(asked.runs + 1):
             for name, (argv, env) in commands.items():
                 taken[name].append(measured(argv, env, asked.hosts, servers))
-    return tell(taken, asked.hosts)
+    return print_costs(taken, asked.hosts)
 
 
 def tools(venv: Path) -> Path:
@@ -238,7 +238,7 @@ def cpu_of(servers: Sequence[int]) -> float:
     return sum(int(ticks) for each in fields for ticks in each[11:15]) / os.sysconf("SC_CLK_TCK")
 
 
-def tell(taken: Mapping[str, list[Cost]], hosts: int) -> int:
+def print_costs(taken: Mapping[str, list[Cost]], hosts: int) -> int:
     def median(name: str, field: str) -> float:
         return statistics.median(getattr(cost, field) for cost in taken[name][1:] or taken[name])
 

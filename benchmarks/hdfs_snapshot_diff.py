@@ -46,12 +46,12 @@ def change(changes: int) -> None:
     calls.create_snapshot(namenode, "/", "before")
 
     def work(number: int) -> None:
-        mine = client()
+        connection = client()
         for path in files[number::WORKERS]:
-            calls.delete_path(mine, path)
+            calls.delete_path(connection, path)
         for n in range(number, changes // 2, WORKERS):
-            calls.make_directory(mine, f"/new-{n // 1000:03}/d{n:06}", mode=0o755)
-        mine.close()
+            calls.make_directory(connection, f"/new-{n // 1000:03}/d{n:06}", mode=0o755)
+        connection.close()
 
     with ThreadPoolExecutor(WORKERS) as pool:
         list(pool.map(work, range(WORKERS)))
@@ -66,12 +66,12 @@ def measured(
     started = time.perf_counter()
     process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, env=env)
     assert process.stdout is not None
-    found = sum(line.startswith(needles) for line in process.stdout)
+    count = sum(line.startswith(needles) for line in process.stdout)
     _, status, usage = os.wait4(process.pid, 0)
     taken = time.perf_counter() - started
     if status != 0:
         raise SystemExit(f"{argv[0]} ended with {os.waitstatus_to_exitcode(status)}")
-    return found, taken, usage.ru_maxrss / 1024
+    return count, taken, usage.ru_maxrss / 1024
 
 
 def main() -> int:
@@ -88,18 +88,18 @@ def main() -> int:
                 change(changes)
                 kinds = (b"added ", b"removed ")
                 for what, argv in (("with sizes", ours), ("without", [*ours, "--no-sizes"])):
-                    found, taken, peak = measured(argv, kinds)
-                    found -= len(kinds)  # the totals of both
+                    count, taken, peak = measured(argv, kinds)
+                    count -= len(kinds)  # the totals of both
                     peaks.setdefault(changes, []).append(peak)
-                    print(f"{found:7} changes, bdops {what:10}  {taken:6.1f} s  peak {peak:6.1f} MiB")
-                    if found != changes:
+                    print(f"{count:7} changes, bdops {what:10}  {taken:6.1f} s  peak {peak:6.1f} MiB")
+                    if count != changes:
                         print(f"expected {changes}")
                         return 1
                 main_class = "org.apache.hadoop.hdfs.tools.snapshot.SnapshotDiff"
-                found, taken, peak = measured(
+                count, taken, peak = measured(
                     bench.argv(main_class, "/", "before", "after"), (b"+\t", b"-\t"), env=bench.env
                 )
-                print(f"{found:7} changes, hdfs snapshotDiff     {taken:6.1f} s  peak {peak:6.1f} MiB")
+                print(f"{count:7} changes, hdfs snapshotDiff     {taken:6.1f} s  peak {peak:6.1f} MiB")
     growth = max(peaks[asked.changes]) - max(peaks[asked.changes // 10])
     print(f"ten times the changes: {growth:+.1f} MiB ({'bounded' if growth < GROWTH_BAR_MIB else 'NOT bounded'})")
     return 0 if growth < GROWTH_BAR_MIB else 1

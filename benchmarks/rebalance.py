@@ -149,16 +149,16 @@ def checked(folder: Path, command: Sequence[str]) -> list[str]:
     return problems(layout, json.loads((folder / "plan.json").read_bytes()), touched=matching(topics))
 
 
-def misses(case: Case, found: dict[str, Any]) -> list[str]:
+def misses(case: Case, figures: dict[str, Any]) -> list[str]:
     """The bars that are not met."""
-    gap = found["gap"]
+    gap = figures["gap"]
     bars = (
-        ("time", case.most_s, found["wall_s"]),
-        ("memory", case.most_gib, found["peak_gib"]),
+        ("time", case.most_s, figures["wall_s"]),
+        ("memory", case.most_gib, figures["peak_gib"]),
         ("gap", case.most_gap, np.inf if gap is None else gap),
     )
     missed = [name for name, bar, value in bars if bar is not None and value > bar]
-    return missed + (["not proved optimal"] if case.optimal and not found["optimal"] else [])
+    return missed + (["not proved optimal"] if case.optimal and not figures["optimal"] else [])
 
 
 def main() -> int:
@@ -174,21 +174,21 @@ def main() -> int:
             continue
         with tempfile.TemporaryDirectory() as name:
             folder = Path(name)
-            found = run(case, folder)
+            figures = run(case, folder)
             replayed = not asked.no_check and case.command[0] != "disks"
             wrong = checked(folder, case.command) if replayed else []
-        missed = misses(case, found)
+        missed = misses(case, figures)
         has_bar = case.most_s is not None
-        gap = "-" if found["gap"] is None else f"{found['gap']:.2%}" + (" (proved)" if found["optimal"] else "")
+        gap = "-" if figures["gap"] is None else f"{figures['gap']:.2%}" + (" (proved)" if figures["optimal"] else "")
         print(
-            f"| {case.name} | {found['wall_s']:.1f} s | {found['cpu_s']:.1f} s | {found['peak_gib']:.2f} GiB"
-            f" | {found['moved_replicas']:,} | {found['moved_bytes'] / 1e12:.2f} TB | {gap}"
-            f" | {found['imbalance_before']:.1%} -> {found['imbalance_after']:.1%}"
+            f"| {case.name} | {figures['wall_s']:.1f} s | {figures['cpu_s']:.1f} s | {figures['peak_gib']:.2f} GiB"
+            f" | {figures['moved_replicas']:,} | {figures['moved_bytes'] / 1e12:.2f} TB | {gap}"
+            f" | {figures['imbalance_before']:.1%} -> {figures['imbalance_after']:.1%}"
             f" | {'missed: ' + ', '.join(missed) if missed else 'met' if has_bar else '-'}"
             f" | {'; '.join(wrong[:3]) or ('good' if replayed else 'not asked')} |",
             flush=True,
         )
-        for text in found["residual"][:4]:
+        for text in figures["residual"][:4]:
             print(f"  {text}", file=sys.stderr)
         failed += bool(missed or wrong)
     return int(failed > 0)

@@ -134,11 +134,11 @@ def main() -> int:
             for planner, command in planners.items():
                 print(f"| {case.name} | {planner} | {planned(command, layout, drained, folder)}", flush=True)
             del layout
-            found = run(case, folder)
-            after = [b["replicas_after"] for b in found["brokers"] if b["state"] == "live"]
+            figures = run(case, folder)
+            after = [b["replicas_after"] for b in figures["brokers"] if b["state"] == "live"]
             print(
-                f"| {case.name} | bdops | {found['wall_s']:.1f} s | {found['moved_replicas']:,}"
-                f" | {found['moved_bytes'] / 1e12:.2f} TB | {min(after):,} to {max(after):,} |",
+                f"| {case.name} | bdops | {figures['wall_s']:.1f} s | {figures['moved_replicas']:,}"
+                f" | {figures['moved_bytes'] / 1e12:.2f} TB | {min(after):,} to {max(after):,} |",
                 flush=True,
             )
     return 0

@@ -31,11 +31,6 @@ ABSENT = "not in the state file"
 """The reason for a missing field without a collection error: the state file does not contain it."""
 NOT_REPORTED = "the server does not report it"
 """The reason for a missing value when the server responded without an error."""
-WORTH_A_LOOK = "; worth a look: "
-"""In the summary of a check that is OK, before what is no alarm and may be what somebody is looking for."""
-STEP = " What to do: "
-NO_SUCH_QUESTION = "the server does not know "
-"""With these words a reader says that a server's version, or a service, has no answer to a question at all."""
 
 
 AdviseUnknown = Callable[[Any, str, Sequence[str]], Advice | None]
@@ -114,8 +109,6 @@ def _run_check(
             verdict = evaluated
         severity = verdict.severity or worst(finding.severity for finding in verdict.findings)
         advice = () if severity is Severity.OK else render_all(verdict.advice)
-        if verdict.hint and severity is not Severity.OK:
-            advice = (*advice, Hint(general_cause(check.code), verdict.hint))
         if not advice and severity is Severity.UNKNOWN:
             specific = advise_unknown(state, check.code, missing) if advise_unknown else None
             advice = render_all([specific or _advise_unknown(state, component, missing)])
@@ -198,9 +191,3 @@ def mute_findings(result: CheckResult, mute: Callable[[Finding], MutedFinding | 
         muted=(*result.muted, *muted),
         summary=result.summary if kept else f"muted: {result.summary}",
     )
-
-
-def with_step(said: str, step: str) -> str:
-    """What is worth a look, and then what to do. It may end with a server's words, which bring their own stop."""
-    said = said.rstrip(" ,:;")
-    return f"{said}{'' if said.endswith(('.', '!', '?')) else '.'}{STEP}{step}"

@@ -113,7 +113,6 @@ class Verdict:
     findings: tuple[Finding, ...] = ()
     metrics: tuple[Metric, ...] = ()
     severity: Severity | None = None
-    hint: str | None = None
     advice: Sequence[Advice | Hint | None] = ()
     notices: Sequence[Advice | Hint | None] = ()
 

@@ -46,7 +46,7 @@ def inventory(tmp_path: Path) -> str:
     return str(path)
 
 
-def judged() -> Survey:
+def checked_survey() -> Survey:
     """What the checks say of the saved state."""
     kafka = component("kafka")
     return check_states([(kafka, load_state(STATE, {"kafka": kafka.state}))])
@@ -57,7 +57,7 @@ def seeded(home: Path) -> History:
     folder = home / "state/history"
     folder.mkdir(parents=True, mode=0o700)
     history = History(folder / "checks.sqlite3")
-    disk = next(r for r in judged().results if r.code == "KAFKA_DISK_USE")
+    disk = next(r for r in checked_survey().results if r.code == "KAFKA_DISK_USE")
     metric = max(disk.metrics, key=lambda m: m.value)
     for hour in range(72, 0, -1):
         metrics = (replace(metric, value=metric.value - 0.1 * hour),)
@@ -83,7 +83,7 @@ def since(home: Path, when: str, *argv: str) -> Ran:
 def test_what_changed_what_flaps_and_when_a_disk_is_full(tmp_path: Path) -> None:
     seeded(tmp_path)
     done = since(tmp_path, "3d")
-    assert done.returncode == judged().severity.exit_code
+    assert done.returncode == checked_survey().severity.exit_code
     assert "KAFKA_DISK_USE: was ok, since 2026-11-23 12:00" in done.stdout
     assert "KAFKA_UNDER_REPLICATED: 12 changes between OK and not OK" in done.stdout
     assert "+2.4 % a day" in done.stdout
@@ -101,7 +101,7 @@ def test_the_same_in_json(tmp_path: Path) -> None:
     assert trend["reaches"][-1]["name"] == "full"
 
 
-def test_a_time_that_is_none_or_to_come_is_said_before_anything_is_asked(tmp_path: Path) -> None:
+def test_an_invalid_or_future_time_is_rejected_before_any_query(tmp_path: Path) -> None:
     done = since(tmp_path, "someday")
     assert (done.returncode, "--since" in done.stderr) == (3, True)
     for when in ("2099-01-01", "-3d", "99999999w", "0s", ""):
@@ -117,7 +117,7 @@ def test_times_are_midnights_here_durations_and_dates() -> None:
     assert parse_since("2026-11-20T10:00+02:00", TAKEN) == datetime(2026, 11, 20, 8, tzinfo=UTC)
 
 
-def test_without_a_history_it_says_how_one_is_made(tmp_path: Path) -> None:
+def test_an_empty_history_suggests_recording(tmp_path: Path) -> None:
     done = since(tmp_path, "yesterday")
     assert "bdops check --record" in done.stdout
 
@@ -166,7 +166,7 @@ def test_a_history_that_is_damaged_does_not_take_the_results_with_it(tmp_path: P
     assert "damaged" in done.stderr
 
 
-def test_only_what_is_new_is_told(tmp_path: Path, inventory: str) -> None:
+def test_only_changes_are_printed(tmp_path: Path, inventory: str) -> None:
     argv = ("check", "prod/zk", "-i", inventory, "--record", "--only-changes", "--timeout", "3")
     assert "ZK_SERVER_DOWN" in bdops(*argv, home=tmp_path).stdout
     again = bdops(*argv, home=tmp_path)

@@ -59,7 +59,7 @@ def test_expressions_ask_for_metrics_labels_and_codes_that_there_are(expression:
                 assert any(re.fullmatch(alternative, code) for code in CODES), alternative
 
 
-def test_every_rule_says_what_is_wrong_and_what_to_do_by_labels_that_there_are() -> None:
+def test_every_rule_has_a_summary_and_an_action_with_existing_labels() -> None:
     labels = set().union(*written().values()) | OF_THE_SCRAPE
     assert len({rule["alert"] for rule in RULES}) == len(RULES)
     for rule in RULES:
@@ -85,12 +85,12 @@ def test_an_expression_is_promql(expression: str) -> None:
 def test_the_dashboards_panels_have_ids_of_their_own_and_do_not_overlap() -> None:
     panels = DASHBOARD["panels"]
     assert len({p["id"] for p in panels}) == len(panels)
-    for one, other in combinations([p["gridPos"] for p in panels], 2):
+    for panel, other in combinations([p["gridPos"] for p in panels], 2):
         apart = (
-            one["x"] + one["w"] <= other["x"] or other["x"] + other["w"] <= one["x"]
-            or one["y"] + one["h"] <= other["y"] or other["y"] + other["h"] <= one["y"]
+            panel["x"] + panel["w"] <= other["x"] or other["x"] + other["w"] <= panel["x"]
+            or panel["y"] + panel["h"] <= other["y"] or other["y"] + other["h"] <= panel["y"]
         )  # fmt: skip
-        assert apart, (one, other)
+        assert apart, (panel, other)
     assert max(p["gridPos"]["x"] + p["gridPos"]["w"] for p in panels) <= 24
     assert all(p["datasource"]["uid"] == "${datasource}" for p in panels)
 
@@ -128,11 +128,11 @@ def icinga_arguments(text: str) -> Iterator[tuple[str, dict[str, Any]]]:
     """The entries of a CheckCommand's `arguments`, in the order in which Icinga puts them."""
     body = re.search(r"arguments = \{\n(.*?)\n  \}\n", text, re.DOTALL)
     assert body
-    found: list[tuple[str, dict[str, Any]]] = []
+    arguments: list[tuple[str, dict[str, Any]]] = []
     for key, simple, block in re.findall(r'"([^"]+)" = (?:"([^"]*)"|\{(.*?)\n    \})', body[1], re.DOTALL):
         fields = dict(re.findall(r'(\w+) = "?([^"\n]*)"?', block))
-        found.append((key, fields or {"value": simple}))
-    return iter(sorted(found, key=lambda entry: int(entry[1].get("order", 0))))
+        arguments.append((key, fields or {"value": simple}))
+    return iter(sorted(arguments, key=lambda entry: int(entry[1].get("order", 0))))
 
 
 def test_the_icinga_command_runs_with_and_without_its_optional_arguments(tmp_path: Path, inventory: Path) -> None:

@@ -37,4 +37,4 @@ def advice_for(system: str, log: str) -> str:
     """What bdops advises for the messages that it knows in a log, a line each."""
     messages = component(system).messages
     assert messages
-    return "\n".join(trouble.advice for trouble, _, _ in explain(log.splitlines(), messages))
+    return "\n".join(rule.advice for rule, _, _ in explain(log.splitlines(), messages))

@@ -44,7 +44,7 @@ DISK = result("HOST_DISK_USE", ("node3:/data", "100 % full", ("prod/node3",)))
 OTHER_DISK = result("HOST_DISK_USE", ("node4:/data", "100 % full", ("prod/node4",)))
 
 
-def chain(one: Explanation) -> list[str]:
+def chain(explanation: Explanation) -> list[str]:
     """The codes from the symptom to the last cause, where there is but one way."""
-    assert len(one.because) <= 1
-    return [one.code, *(chain(one.because[0]) if one.because else [])]
+    assert len(explanation.because) <= 1
+    return [explanation.code, *(chain(explanation.because[0]) if explanation.because else [])]

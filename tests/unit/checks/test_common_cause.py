@@ -92,13 +92,13 @@ def test_one_of_several_equally_dead_servers_is_not_the_cause() -> None:
     dead = [f"prod/hdfs/node{n}/datanode" for n in range(6)]
     places = {name: Place(f"prod/node{n}", f"prod/rack:r{n % 3}") for n, name in enumerate(dead)}
     places |= {f"prod/hdfs/node{n}/datanode": Place(f"prod/node{n}", f"prod/rack:r{n % 3}") for n in range(6, 12)}
-    found = [result("HDFS_MISSING", *[tuple(dead)] * 100), result("HDFS_DATANODE_DEAD", *[(name,) for name in dead])]
-    assert common_cause(found, places) is None
+    results = [result("HDFS_MISSING", *[tuple(dead)] * 100), result("HDFS_DATANODE_DEAD", *[(name,) for name in dead])]
+    assert common_cause(results, places) is None
 
 
 def test_a_host_is_blamed_if_all_of_its_instances_are_affected() -> None:
-    found = [result("KAFKA_X", *[("prod/kafka/node3",)] * 100), result("ZK_X", ("prod/zk/node3",))]
-    cause = common_cause([*found, result("ES_X", ("prod/es/node3",))], PLACES)
+    results = [result("KAFKA_X", *[("prod/kafka/node3",)] * 100), result("ZK_X", ("prod/zk/node3",))]
+    cause = common_cause([*results, result("ES_X", ("prod/es/node3",))], PLACES)
     assert cause is not None
     assert cause.name == "prod/node3"
 

@@ -20,7 +20,7 @@ class Disks:
     used_percent: dict[str, float] | None = None
 
 
-def judge(state: Disks, limits: Limits) -> Verdict:
+def evaluate(state: Disks, limits: Limits) -> Verdict:
     assert state.used_percent is not None
     limit = limits["used"]
     findings = tuple(
@@ -33,7 +33,7 @@ def judge(state: Disks, limits: Limits) -> Verdict:
 
 DISK = Check(
     "DISK_USE",
-    judge,
+    evaluate,
     needs=("used_percent",),
     thresholds=(Threshold("used", "%", 80, 90),),
     text=lambda: CheckText("A disk is filling up.", "Free space.\nThen look again."),

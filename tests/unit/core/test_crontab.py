@@ -63,8 +63,8 @@ lines = st.lists(
 names = st.sampled_from(["check", "backup", "a-b_c"])
 
 
-def whole(found: list[str]) -> str:
-    return "".join(f"{line}\n" for line in found)
+def whole(lines: list[str]) -> str:
+    return "".join(f"{line}\n" for line in lines)
 
 
 @given(lines, lines, names, st.text(st.characters(exclude_characters="\n", exclude_categories=["Cs"]), max_size=30))

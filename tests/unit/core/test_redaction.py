@@ -50,8 +50,8 @@ def test_text_without_secrets_is_unchanged(text: str) -> None:
 
 
 def test_data_is_redacted_by_its_names_and_its_texts() -> None:
-    found = redact_data({"password": "hunter2", "rows": [{"line": "token=hunter2"}], "count": 3, "token": None})
-    assert found == {"password": HIDDEN, "rows": [{"line": f"token={HIDDEN}"}], "count": 3, "token": None}
+    redacted = redact_data({"password": "hunter2", "rows": [{"line": "token=hunter2"}], "count": 3, "token": None})
+    assert redacted == {"password": HIDDEN, "rows": [{"line": f"token={HIDDEN}"}], "count": 3, "token": None}
 
 
 @pytest.mark.parametrize(

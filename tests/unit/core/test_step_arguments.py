@@ -88,16 +88,16 @@ def test_each_step_of_that_plan_is_read() -> None:
 
 
 def test_an_elasticsearch_restore_is_identified_by_its_arguments() -> None:
-    found = {name: type(restore_arguments(s)) for name, s in STEPS.items() if s.component == "es" and RESTORE in s.acts}
-    assert found == {name: KINDS[name] for name in found}
-    assert set(found.values()) == {RenamedRestore, InPlaceRestore, GlobalStateRestore}
+    types = {name: type(restore_arguments(s)) for name, s in STEPS.items() if s.component == "es" and RESTORE in s.acts}
+    assert types == {name: KINDS[name] for name in types}
+    assert set(types.values()) == {RenamedRestore, InPlaceRestore, GlobalStateRestore}
 
 
 def test_an_action_is_found_by_its_former_name() -> None:
     step = STEPS["a broker that goes"]
-    actor = KafkaDriver(Deployment(cluster="prod", component="kafka", instances=(), settings=Settings()))
+    driver = KafkaDriver(Deployment(cluster="prod", component="kafka", instances=(), settings=Settings()))
     assert "require-empty" in step.acts
-    assert all(actor.act(step, name) for name in step.acts)
+    assert all(driver.act(step, name) for name in step.acts)
 
 
 def test_what_later_versions_have_added_may_be_absent() -> None:

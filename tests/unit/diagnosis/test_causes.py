@@ -15,8 +15,8 @@ def why(target: str, *results: CheckResult) -> tuple[Explanation, ...]:
 
 
 def test_a_group_lags_because_a_disk_on_another_component_s_host_is_full() -> None:
-    (found,) = why("billing", LAG, UNDER, FENCED, DOWN, SERVICE, DISK, OTHER_DISK)
-    assert chain(found) == [
+    (explanation,) = why("billing", LAG, UNDER, FENCED, DOWN, SERVICE, DISK, OTHER_DISK)
+    assert chain(explanation) == [
         "KAFKA_GROUP_LAGGING",
         "KAFKA_UNDER_REPLICATED",
         "KAFKA_BROKER_FENCED",
@@ -24,8 +24,8 @@ def test_a_group_lags_because_a_disk_on_another_component_s_host_is_full() -> No
         "HOST_SERVICE",
         "HOST_DISK_USE",
     ]
-    assert found.via == ("orders-1",)
-    under = found.because[0]
+    assert explanation.via == ("orders-1",)
+    under = explanation.because[0]
     assert (under.objects, under.via) == (("orders-1",), ("prod/kafka/node3",))
     service = under.because[0].because[0].because[0]
     assert service.via == ("prod/node3",)
@@ -33,15 +33,15 @@ def test_a_group_lags_because_a_disk_on_another_component_s_host_is_full() -> No
 
 
 def test_a_link_that_is_missing_leaves_the_rest_of_the_chain() -> None:
-    (found,) = why("orders-2", UNDER, DISK)
-    assert chain(found) == ["KAFKA_UNDER_REPLICATED", "HOST_DISK_USE"]
+    (explanation,) = why("orders-2", UNDER, DISK)
+    assert chain(explanation) == ["KAFKA_UNDER_REPLICATED", "HOST_DISK_USE"]
 
 
 def test_another_host_another_cluster_and_a_disk_that_only_warns_explain_nothing() -> None:
     elsewhere = result("KAFKA_BROKER_FENCED", ("x", "fenced", ("test/kafka/node3",)), cluster="test")
     nearly = result("HOST_DISK_USE", ("node3:/data", "82 % full", ("prod/node3",)), severity=Severity.WARNING)
-    for found in why("KAFKA_UNDER_REPLICATED", UNDER, elsewhere, OTHER_DISK, nearly):
-        assert found.because == ()
+    for explanation in why("KAFKA_UNDER_REPLICATED", UNDER, elsewhere, OTHER_DISK, nearly):
+        assert explanation.because == ()
 
 
 def test_partitions_are_grouped_by_cause() -> None:
@@ -52,15 +52,15 @@ def test_partitions_are_grouped_by_cause() -> None:
         ("c-0", "", ("prod/kafka/node4", "prod/kafka/node3")),
     )
     fenced = result("KAFKA_BROKER_FENCED", *((n, "", (n,)) for n in ("prod/kafka/node3", "prod/kafka/node4")))
-    found = why("KAFKA_UNDER_REPLICATED", mixed, fenced)
-    assert sorted((len(e.objects), len(e.because)) for e in found) == [(1, 1), (1, 2), (40, 1)]
+    explanation = why("KAFKA_UNDER_REPLICATED", mixed, fenced)
+    assert sorted((len(e.objects), len(e.because)) for e in explanation) == [(1, 1), (1, 2), (40, 1)]
 
 
 def test_min_isr_and_under_replication_share_one_explanation() -> None:
     at = result("KAFKA_AT_MIN_ISR", *((f"orders-{i}", "", ("prod/kafka/node3",)) for i in range(3)))
-    (found,) = why("KAFKA_AT_MIN_ISR", at, UNDER, FENCED)
-    assert found.objects == found.because[0].objects == ("orders-0", "orders-1", "orders-2")
-    assert chain(found)[-1] == "KAFKA_BROKER_FENCED"
+    (explanation,) = why("KAFKA_AT_MIN_ISR", at, UNDER, FENCED)
+    assert explanation.objects == explanation.because[0].objects == ("orders-0", "orders-1", "orders-2")
+    assert chain(explanation)[-1] == "KAFKA_BROKER_FENCED"
 
 
 def test_an_index_is_yellow_for_its_own_shards() -> None:
@@ -75,14 +75,14 @@ def test_a_quorum_that_is_lost_is_the_cause_in_its_own_cluster() -> None:
     active = result("HDFS_ACTIVE_NAMENODE", ("ns", "none is active", ()))
     for cluster, expected in (("prod", ["HDFS_ACTIVE_NAMENODE", "ZK_QUORUM"]), ("test", ["HDFS_ACTIVE_NAMENODE"])):
         quorum = result("ZK_QUORUM", ("node1", "not serving", (f"{cluster}/zk/node1",)), cluster=cluster)
-        (found,) = why("HDFS_ACTIVE_NAMENODE", active, quorum)
-        assert chain(found) == expected
+        (explanation,) = why("HDFS_ACTIVE_NAMENODE", active, quorum)
+        assert chain(explanation) == expected
 
 
 def test_unknown_is_no_cause_and_no_symptom() -> None:
     unknown = result("HOST_DISK_USE", ("node3:/data", "not told", ("prod/node3",)), severity=Severity.UNKNOWN)
-    (found,) = why("KAFKA_UNDER_REPLICATED", UNDER, unknown)
-    assert found.because == ()
+    (explanation,) = why("KAFKA_UNDER_REPLICATED", UNDER, unknown)
+    assert explanation.because == ()
     assert why("prod", unknown) == ()
 
 
@@ -143,17 +143,17 @@ problems = st.lists(
 
 
 @given(problems)
-def test_chains_end_and_have_no_cycles(found: list[Problem]) -> None:
-    causes = CauseGraph(found, CAUSATION)
-    for problem in found:
+def test_chains_end_and_have_no_cycles(failing: list[Problem]) -> None:
+    causes = CauseGraph(failing, CAUSATION)
+    for problem in failing:
         for link in causes.of(problem):
             assert link.by in ("named", "uses") or CAUSATION.tier_of[link.cause.code] < CAUSATION.tier_of[problem.code]
             assert link.by != "place" or set(link.cause.blames) & {link.via}
-    explained = causes.explain(found)
-    told = {(e.subject, e.code, name) for e in explained for name in e.objects}
-    assert told == {(p.subject, p.code, p.object) for p in found}
+    explained = causes.explain(failing)
+    named = {(e.subject, e.code, name) for e in explained for name in e.objects}
+    assert named == {(p.subject, p.code, p.object) for p in failing}
     # Where there is a problem there is a symptom.
-    assert bool(causes.symptoms()) == bool(found)
+    assert bool(causes.symptoms()) == bool(failing)
 
 
 NOT_SERVING = CAUSATION.repeats["HOST_SERVICE"]
@@ -162,8 +162,8 @@ NOT_SERVING = CAUSATION.repeats["HOST_SERVICE"]
 @pytest.mark.parametrize(("cause", "hint_of"), [(NOT_SERVING, "KAFKA_SERVER_UNREACHABLE"), (None, "HOST_SERVICE")])
 def test_a_hung_server_gets_the_advice_of_its_own_check(cause, hint_of) -> None:
     service = result("HOST_SERVICE", ("kafka/node3", "detail", ("prod/kafka/node3",)), cause=cause)
-    (one,) = why("KAFKA_SERVER_UNREACHABLE", DOWN, service)
-    (last,) = one.because
+    (explanation,) = why("KAFKA_SERVER_UNREACHABLE", DOWN, service)
+    (last,) = explanation.because
     assert (last.code, last.hint) == ("HOST_SERVICE", f"what to do about {hint_of}")
 
 
@@ -177,7 +177,7 @@ def test_a_process_that_only_runs_hides_no_cause_in_the_cluster() -> None:
             "HOST_SERVICE", ("metastore", "running", (store,)), ("hiveserver2", "running", (server,)), cause=NOT_SERVING
         ),
     )
-    (found,) = why(server, *results, result("HIVE_DATABASE", ("db", "timeout expired", ())))
-    assert chain(found) == ["HIVE_SERVER_DOWN", "HIVE_METASTORE_DOWN", "HIVE_DATABASE"]
-    (found,) = why(store, *results)
-    assert chain(found) == ["HIVE_METASTORE_DOWN", "HOST_SERVICE"]
+    (explanation,) = why(server, *results, result("HIVE_DATABASE", ("db", "timeout expired", ())))
+    assert chain(explanation) == ["HIVE_SERVER_DOWN", "HIVE_METASTORE_DOWN", "HIVE_DATABASE"]
+    (explanation,) = why(store, *results)
+    assert chain(explanation) == ["HIVE_METASTORE_DOWN", "HOST_SERVICE"]

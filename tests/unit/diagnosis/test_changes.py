@@ -16,8 +16,8 @@ OK, WARNING, UNKNOWN, CRITICAL = Severity
 
 def series(*severities: Severity | tuple[Severity, set[str]]) -> Series:
     samples = []
-    for i, one in enumerate(severities):
-        severity, names = one if isinstance(one, tuple) else (one, set())
+    for i, entry in enumerate(severities):
+        severity, names = entry if isinstance(entry, tuple) else (entry, set())
         samples.append(Sample(START + timedelta(minutes=5 * i), severity, dict.fromkeys(names, severity)))
     return Series("prod/kafka", "KAFKA_X", tuple(samples))
 
@@ -65,8 +65,8 @@ def test_warning_to_critical_and_back_is_no_flap() -> None:
 
 
 def test_an_object_flaps_in_a_check_that_does_not() -> None:
-    two, one = (WARNING, {"a", "b"}), (WARNING, {"b"})
-    (flap,) = flaps([series(two, one, two, one, two)])
+    both, single = (WARNING, {"a", "b"}), (WARNING, {"b"})
+    (flap,) = flaps([series(both, single, both, single, both)])
     assert (flap.object, flap.crossings) == ("a", 4)
 
 
@@ -83,18 +83,18 @@ def crossings(*severities: Severity) -> int:
 
 
 @given(states, st.data())
-def test_repeated_and_unknown_samples_are_no_flapping(found: list[Severity], data: st.DataObject) -> None:
+def test_repeated_and_unknown_samples_are_no_flapping(severities: list[Severity], data: st.DataObject) -> None:
     more: list[Severity] = []
-    for severity in found:
+    for severity in severities:
         more += [severity] * data.draw(st.integers(1, 3))
         more += [UNKNOWN] * data.draw(st.integers(0, 2))
-    assert crossings(*more) == crossings(*found)
+    assert crossings(*more) == crossings(*severities)
 
 
 @given(states)
-def test_crossings_are_what_a_person_counts(found: list[Severity]) -> None:
-    words = "".join("." if s is OK else "x" for s in found)
-    assert crossings(*found) == words.count(".x") + words.count("x.")
+def test_crossings_are_what_a_person_counts(severities: list[Severity]) -> None:
+    words = "".join("." if s is OK else "x" for s in severities)
+    assert crossings(*severities) == words.count(".x") + words.count("x.")
 
 
 @given(states, states)
@@ -117,13 +117,13 @@ def test_what_is_beyond_the_names_that_are_kept_is_neither_new_nor_gone() -> Non
     names = [f"p{i:04}" for i in range(MAX_OBJECTS + 100)]
 
     def sample(bad: list[str], minute: int) -> Sample:
-        found = tuple(Finding(n, CRITICAL, "bad") for n in bad)
-        result = CheckResult(code="X", severity=CRITICAL, subject="s", summary="", objects=found)
+        findings = tuple(Finding(n, CRITICAL, "bad") for n in bad)
+        result = CheckResult(code="X", severity=CRITICAL, subject="s", summary="", objects=findings)
         return sample_of(result, START + timedelta(minutes=minute))
 
     def compared(before: list[str], after: list[str]) -> list[tuple[tuple[str, ...], tuple[str, ...]]]:
-        found = changes([Series("s", "X", (sample(before, 0), sample(after, 5)))])
-        return [(c.appeared, c.gone) for c in found]
+        findings = changes([Series("s", "X", (sample(before, 0), sample(after, 5)))])
+        return [(c.appeared, c.gone) for c in findings]
 
     assert compared(names, names) == []
     assert compared(names, names[1:]) == [((), ("p0000",))]
@@ -135,6 +135,6 @@ def test_what_was_never_recorded_and_is_not_ok_is_new() -> None:
     at = START + timedelta(minutes=10)
     bad, fine = (CheckResult(code="X", severity=s, subject="new/zk", summary="") for s in (CRITICAL, OK))
     known = CheckResult(code="KAFKA_X", severity=CRITICAL, subject="prod/kafka", summary="")
-    found = first_occurrences([series(OK)], Survey((bad, known), at))
-    assert [(c.subject, c.before, c.after, c.since) for c in found] == [("new/zk", OK, CRITICAL, at)]
+    new = first_occurrences([series(OK)], Survey((bad, known), at))
+    assert [(c.subject, c.before, c.after, c.since) for c in new] == [("new/zk", OK, CRITICAL, at)]
     assert first_occurrences([series(OK)], Survey((fine, known), at)) == ()

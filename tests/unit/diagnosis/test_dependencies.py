@@ -46,15 +46,15 @@ def causes(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) ->
 
 def because(*results: CheckResult, uses: Mapping[str, tuple[str, ...]] = USES) -> list[str]:
     """The objects that explain the first result."""
-    found = causes(*results, uses=uses)
-    return [cause.object for link in found.of(found.problems[0]) for cause in link.causes]
+    graph = causes(*results, uses=uses)
+    return [cause.object for link in graph.of(graph.problems[0]) for cause in link.causes]
 
 
 def test_a_job_leads_to_the_partition_that_it_names_and_on_to_a_disk() -> None:
-    found = causes(job("Expiring 1 record(s) for orders-1:120000 ms has passed"), OFFLINE, SAFE_MODE, DISK)
-    (one,) = found.explain(found.problems[:1])
-    assert chain(one) == ["ENGINE_JOB", "KAFKA_OFFLINE_PARTITIONS", "HOST_DISK_USE"]
-    assert (one.because[0].objects, one.evidence) == (("orders-1",), ("named above: orders-1",))
+    graph = causes(job("Expiring 1 record(s) for orders-1:120000 ms has passed"), OFFLINE, SAFE_MODE, DISK)
+    (explanation,) = graph.explain(graph.problems[:1])
+    assert chain(explanation) == ["ENGINE_JOB", "KAFKA_OFFLINE_PARTITIONS", "HOST_DISK_USE"]
+    assert (explanation.because[0].objects, explanation.evidence) == (("orders-1",), ("named above: orders-1",))
 
 
 def test_a_topic_stands_for_its_partitions_unless_another_of_them_is_named() -> None:
@@ -90,15 +90,15 @@ def test_a_namenode_is_explained_by_the_zookeeper_of_a_used_cluster_but_not_by_i
 
 
 def test_what_explains_another_cluster_is_still_a_symptom_of_its_own() -> None:
-    found = causes(NO_LEADER, NO_QUORUM)
-    assert [p.code for p in found.symptoms()] == ["ENGINE_LEADER"]
-    assert [p.code for p in found.symptoms(found.problems[1:])] == ["ZK_QUORUM"]
+    graph = causes(NO_LEADER, NO_QUORUM)
+    assert [p.code for p in graph.symptoms()] == ["ENGINE_LEADER"]
+    assert [p.code for p in graph.symptoms(graph.problems[1:])] == ["ZK_QUORUM"]
 
 
 def test_an_unchecked_dependency_is_named_if_it_could_be_the_cause() -> None:
     def notes(*results: CheckResult) -> list[str]:
-        found = causes(*results)
-        return unread_notes(found, found.problems, results)
+        graph = causes(*results)
+        return unread_notes(graph, graph.problems, results)
 
     unread = result("HDFS_SAFE_MODE", severity=Severity.UNKNOWN)
     (note,) = notes(job("in safe mode"), unread)
@@ -129,13 +129,13 @@ def problems(draw: st.DrawFn) -> Problem:
 
 
 @given(st.lists(problems(), min_size=1, max_size=12, unique=True))
-def test_explanations_end_where_clusters_use_each_other(found: list[Problem]) -> None:
-    known = CauseGraph(found, RULES, USES)
-    assert known.explain(found)
+def test_explanations_end_where_clusters_use_each_other(failing: list[Problem]) -> None:
+    known = CauseGraph(failing, RULES, USES)
+    assert known.explain(failing)
     assert known.symptoms()
 
 
 def test_a_link_to_a_used_system_closes_no_circle() -> None:
     host = ("n1", "away", ("prod/n1",))
-    found = causes(result("ENGINE_DOWN", host), result("ZK_QUORUM", host))
-    assert [chain(one) for one in found.explain(found.symptoms())] == [["ZK_QUORUM", "ENGINE_DOWN"]]
+    graph = causes(result("ENGINE_DOWN", host), result("ZK_QUORUM", host))
+    assert [chain(explanation) for explanation in graph.explain(graph.symptoms())] == [["ZK_QUORUM", "ENGINE_DOWN"]]

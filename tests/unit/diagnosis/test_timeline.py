@@ -36,8 +36,8 @@ def kafka(retention: str, **partitions: int) -> Any:
 def recorded(history: History, *states: Any) -> list[tuple[str, tuple[str, ...], str, datetime | None, datetime]]:
     for number, state in enumerate(states):
         history.record([RESULT], at(5 * number), {"prod/kafka": component("kafka").changes.traits(state)})
-    found = merge_events((), (), (difference_event("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
-    return [(h.kind, h.objects, h.what, h.not_before, h.at) for h in found]
+    merged = merge_events((), (), (difference_event("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
+    return [(h.kind, h.objects, h.what, h.not_before, h.at) for h in merged]
 
 
 def test_changed_topics_and_settings_are_listed_and_folded(tmp_path: Path) -> None:
@@ -80,8 +80,8 @@ def test_a_restart_that_a_job_a_host_and_two_runs_know_of_is_one_entry_with_who_
     by_job = job(BEGAN, (2, "act_announced", RESTART), (4, "verified", RESTART), (4, "done", {}))
     noticed = [Difference(PROCESS, NODE, NODE, "10", "11", at(first), at(first + 5)) for first in (0, 20, 40)]
     last_start = dated_event("prod/kafka", StartTime(PROCESS, NODE, at(42)))
-    found = merge_events(by_job, [last_start], (difference_event("prod/host", d) for d in noticed))
-    assert [(h.at, h.subject, h.what, h.by) for h in found] == [
+    merged = merge_events(by_job, [last_start], (difference_event("prod/host", d) for d in noticed))
+    assert [(h.at, h.subject, h.what, h.by) for h in merged] == [
         (at(1), "prod", "began: OPS-7", "anna@admin1"),
         (at(4), "prod/kafka", "restarted", "anna@admin1"),
         (at(4), "prod", "done", "anna@admin1"),
@@ -104,10 +104,10 @@ def test_a_job_without_an_end_was_killed_and_what_it_set_is_still_there() -> Non
 
 
 def test_a_check_that_came_and_went_is_there_twice_and_fits_80_columns() -> None:
-    said = [(Severity.OK, ""), (Severity.CRITICAL, "3 of 4 servers answer \x1b[2J" * 4), (Severity.OK, "")]
-    samples = tuple(Sample(at(60 * n), severity, {}, words) for n, (severity, words) in enumerate(said))
-    found = tuple(check_events([Series("prod/kafka", "KAFKA_SERVER_UNREACHABLE", samples)]))
-    lines = list(timeline_lines(Timeline(since=at(0), events=found, unknown=("who",)), width=80, verbose=0))
+    summaries = [(Severity.OK, ""), (Severity.CRITICAL, "3 of 4 servers answer \x1b[2J" * 4), (Severity.OK, "")]
+    samples = tuple(Sample(at(60 * n), severity, {}, words) for n, (severity, words) in enumerate(summaries))
+    merged = tuple(check_events([Series("prod/kafka", "KAFKA_SERVER_UNREACHABLE", samples)]))
+    lines = list(timeline_lines(Timeline(since=at(0), events=merged, unknown=("who",)), width=80, verbose=0))
     text = " ".join(" ".join(lines).split())
     assert "ok -> critical: 3 of 4" in text
     assert "critical -> ok (up to 1 h earlier)" in text

@@ -12,7 +12,7 @@ from bdops.checks.model import CheckResult, Metric, Severity
 from bdops.diagnosis.trends import DAY_S, MAX_POINTS, Forecast, Point, Recorded, forecasts, slopes_of, thinned
 
 
-def told(
+def trends_of(
     points: list[Point],
     *,
     warning: float | None = 80.0,
@@ -35,47 +35,47 @@ def days(forecast: Forecast) -> dict[str, float]:
 
 
 def test_a_linear_trend_gives_the_exact_time() -> None:
-    (found,) = told(line(70, 2))
-    assert days(found) == pytest.approx({"warning": 2, "critical": 7, "full": 12})
-    assert found.per_day == pytest.approx(2)
+    (trend,) = trends_of(line(70, 2))
+    assert days(trend) == pytest.approx({"warning": 2, "critical": 7, "full": 12})
+    assert trend.per_day == pytest.approx(2)
 
 
 def test_flat_receding_and_distant_trends_have_no_forecast() -> None:
-    assert told(line(70, 0)) == ()
-    assert told(line(70, -2)) == ()
-    assert told(line(95, -1)) == ()
-    assert told(line(10, 0.1)) == ()
+    assert trends_of(line(70, 0)) == ()
+    assert trends_of(line(70, -2)) == ()
+    assert trends_of(line(95, -1)) == ()
+    assert trends_of(line(10, 0.1)) == ()
 
 
 def test_only_limits_ahead_are_forecast() -> None:
-    (found,) = told(line(79, 2), severity=Severity.WARNING)
-    assert set(days(found)) == {"critical", "full"}
+    (trend,) = trends_of(line(79, 2), severity=Severity.WARNING)
+    assert set(days(trend)) == {"critical", "full"}
 
 
 def test_a_falling_metric_reaches_its_lower_limit() -> None:
-    (found,) = told(line(100, -10), warning=50, critical=20, unit="", name="voters")
-    assert days(found) == pytest.approx({"warning": 2, "critical": 5})
-    assert told(line(100, 10), warning=50, critical=20, unit="", name="voters") == ()
+    (trend,) = trends_of(line(100, -10), warning=50, critical=20, unit="", name="voters")
+    assert days(trend) == pytest.approx({"warning": 2, "critical": 5})
+    assert trends_of(line(100, 10), warning=50, critical=20, unit="", name="voters") == ()
 
 
 def test_a_single_limit_is_on_the_bad_side_of_a_value_that_is_ok() -> None:
-    (found,) = told(line(100, -10), warning=50, critical=None, unit="", name="followers")
-    assert days(found) == pytest.approx({"warning": 2})
-    assert told(line(100, -10), warning=50, critical=None, unit="", severity=Severity.WARNING) == ()
+    (trend,) = trends_of(line(100, -10), warning=50, critical=None, unit="", name="followers")
+    assert days(trend) == pytest.approx({"warning": 2})
+    assert trends_of(line(100, -10), warning=50, critical=None, unit="", severity=Severity.WARNING) == ()
 
 
 def test_a_share_that_nothing_is_used_up_of_is_never_full() -> None:
-    (found,) = told(line(70, 2), name="skew")
-    assert "full" not in days(found)
+    (trend,) = trends_of(line(70, 2), name="skew")
+    assert "full" not in days(trend)
 
 
 def test_a_sawtooth_has_no_trend() -> None:
-    assert told([(i * 3600.0, 60 + (i % 24)) for i in range(96)]) == ()
+    assert trends_of([(i * 3600.0, 60 + (i % 24)) for i in range(96)]) == ()
 
 
 def test_a_short_series_has_no_forecast() -> None:
-    assert told(line(70, 2)[:5]) == ()
-    assert told(line(70, 200, days=0.02, step_s=60)) == ()
+    assert trends_of(line(70, 2)[:5]) == ()
+    assert trends_of(line(70, 200, days=0.02, step_s=60)) == ()
 
 
 @given(

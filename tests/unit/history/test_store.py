@@ -55,8 +55,8 @@ def test_what_is_recorded_is_read_as_it_was(history: History) -> None:
 def test_the_last_run_before_a_time_is_what_is_compared_with(history: History) -> None:
     for minutes in (0, 10, 20):
         history.record([result(bad=minutes)], START + timedelta(minutes=minutes))
-    (found,) = history.series({SUBJECT}, START + timedelta(minutes=15))
-    assert [s.at.minute for s in found.samples] == [10, 20]
+    (stored,) = history.series({SUBJECT}, START + timedelta(minutes=15))
+    assert [s.at.minute for s in stored.samples] == [10, 20]
 
 
 def test_the_file_and_its_log_are_its_owners_alone(history: History) -> None:
@@ -83,8 +83,8 @@ def test_a_clock_that_is_a_year_ahead_deletes_nothing(history: History) -> None:
     moments += [START + timedelta(days=365, minutes=minute) for minute in range(50)]
     for moment in moments:
         history.record([result()], moment)
-    (found,) = history.series({SUBJECT}, START)
-    assert [sample.at for sample in found.samples] == moments
+    (stored,) = history.series({SUBJECT}, START)
+    assert [sample.at for sample in stored.samples] == moments
 
 
 def test_a_full_history_loses_only_its_oldest_runs_to_a_wrong_clock(
@@ -104,17 +104,17 @@ def test_the_oldest_go_when_it_is_too_much_and_the_newest_stays(
     monkeypatch.setattr(store, "MAX_BYTES", 200_000)
     for minute in range(100):
         history.record([result(f"KAFKA_{i}", bad=50) for i in range(20)], START + timedelta(minutes=minute))
-    found = history.series({SUBJECT}, START)
-    assert len(found) == 20
-    assert found[0].samples[-1].at == START + timedelta(minutes=99)
-    assert 1 <= len(found[0].samples) < 60
+    stored = history.series({SUBJECT}, START)
+    assert len(stored) == 20
+    assert stored[0].samples[-1].at == START + timedelta(minutes=99)
+    assert 1 <= len(stored[0].samples) < 60
     assert history.file.stat().st_size < 400_000
 
 
 def test_a_million_bad_objects_are_not_kept(history: History) -> None:
     history.record([result(bad=5000)], START)
-    (found,) = history.series({SUBJECT}, START)
-    assert len(found.samples[0].objects) == MAX_OBJECTS
+    (stored,) = history.series({SUBJECT}, START)
+    assert len(stored.samples[0].objects) == MAX_OBJECTS
 
 
 def test_nan_is_not_recorded(history: History) -> None:
@@ -166,5 +166,5 @@ for i in range(20):
 def test_several_processes_record_at_once_and_nothing_is_lost(history: History) -> None:
     running = [subprocess.Popen([sys.executable, "-c", RECORD, str(history.file), str(n)]) for n in range(3)]
     assert [p.wait(timeout=60) for p in running] == [0, 0, 0]
-    (found,) = history.series({SUBJECT}, START - timedelta(days=1))
-    assert len(found.samples) == 60
+    (stored,) = history.series({SUBJECT}, START - timedelta(days=1))
+    assert len(stored.samples) == 60
