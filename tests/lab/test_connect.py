@@ -13,18 +13,18 @@ from tests.conftest import Bdops
 pytestmark = pytest.mark.lab("kafka", "zk")
 
 
-def test_every_way_into_a_healthy_lab_is_open(lab: Lab, bdops: Bdops) -> None:
+def test_every_endpoint_of_a_healthy_lab_is_reachable(lab: Lab, bdops: Bdops) -> None:
     done = bdops("doctor", "connect", "-o", "json")
-    doors = done.json["data"]["doors"]
-    assert [d for d in doors if d["state"] != "open"] == []
+    probes = done.json["data"]["doors"]
+    assert [d for d in probes if d["state"] != "open"] == []
     assert done.returncode == 0
-    assert {d["subject"].partition("/")[2] for d in doors} == {"host", *lab.components}
+    assert {d["subject"].partition("/")[2] for d in probes} == {"host", *lab.components}
 
 
-def test_kafka_at_zookeepers_port_is_told_by_name(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
+def test_kafka_at_zookeepers_port_is_reported_by_name(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
     """And the other way round: each server says whose port it is."""
-    doors = bdops("doctor", "connect", "-o", "json").json["data"]["doors"]
-    port = {d["subject"].partition("/")[2]: d["port"] for d in doors if d["door"] == "clients"}
+    probes = bdops("doctor", "connect", "-o", "json").json["data"]["doors"]
+    port = {d["subject"].partition("/")[2]: d["port"] for d in probes if d["door"] == "clients"}
     address = lab.host("node1").address
     body = {
         "hosts": {"node1": {"address": address, "ssh": "none"}},
@@ -37,6 +37,6 @@ def test_kafka_at_zookeepers_port_is_told_by_name(lab: Lab, bdops: Bdops, tmp_pa
     inventory.write_text(yaml.safe_dump({"version": 1, "clusters": {"wrong": body}}))
     done = bdops("doctor", "connect", "-o", "json", BDOPS_INVENTORY=str(inventory))
     assert done.returncode == 4
-    said = {d["subject"]: d["said"] for d in done.json["data"]["doors"]}
-    assert said["wrong/kafka"] == "this is ZooKeeper's client port"
-    assert said["wrong/zk"] == "this is the listener of a Kafka broker"
+    messages = {d["subject"]: d["said"] for d in done.json["data"]["doors"]}
+    assert messages["wrong/kafka"] == "this is ZooKeeper's client port"
+    assert messages["wrong/zk"] == "this is the listener of a Kafka broker"

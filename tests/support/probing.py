@@ -10,7 +10,7 @@ from bdops.inventory.discovered import SeedAddress, seed_instance
 from bdops.plugin.endpoints import Endpoint, ProbeResult
 from bdops.registry import COMPONENTS, component
 
-SIGNS = [sign for name in COMPONENTS if (its := component(name).endpoints) for sign in its.signatures]
+SIGNS = [sign for name in COMPONENTS if (endpoints := component(name).endpoints) for sign in endpoints.signatures]
 
 
 def visits(endpoints: Sequence[Endpoint], timeout_s: float = 6.0) -> list[ProbeResult]:
@@ -19,6 +19,6 @@ def visits(endpoints: Sequence[Endpoint], timeout_s: float = 6.0) -> list[ProbeR
 
 def visit(name: str, port: int, address: str = "127.0.0.1", **settings: Any) -> ProbeResult:
     """What came of the first door of a server of a component, which the inventory has at this port."""
-    doors = component(name).endpoints
-    assert doors
-    return visits(doors.of(seed_instance(SeedAddress.of(name, f"{address}:{port}"), settings))[:1])[0]
+    endpoints = component(name).endpoints
+    assert endpoints
+    return visits(endpoints.of(seed_instance(SeedAddress.of(name, f"{address}:{port}"), settings))[:1])[0]

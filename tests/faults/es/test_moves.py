@@ -169,10 +169,10 @@ def test_a_node_that_dies_in_the_middle_pauses_the_job_which_leaves_nothing_and_
     with job_control.running(lab, home, *argv, "--yes") as (process, _):
         eventually(lambda: moving.in_flight(lab, "large-*"), 180)
         lab.kill(es.PROGRAM, node)
-        _, said = process.communicate(timeout=500)
-    print(said)
-    assert process.returncode == 7, said
-    assert "not in the cluster" in said
+        _, output = process.communicate(timeout=500)
+    print(output)
+    assert process.returncode == 7, output
+    assert "not in the cluster" in output
     assert settings(lab) == slow
     assert not job_control.remains(lab)
     set_settings(lab, {PACE: None})

@@ -62,8 +62,8 @@ def newest_job(lab: Lab) -> str:
 
 
 def cluster_settings(lab: Lab) -> dict[str, Any]:
-    found = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
-    return {level: found[level] for level in ("persistent", "transient") if found[level]}
+    response = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
+    return {level: response[level] for level in ("persistent", "transient") if response[level]}
 
 
 def set_allocation(lab: Lab, level: str, value: str | None) -> None:
@@ -233,7 +233,7 @@ def test_a_value_that_someone_else_sets_meanwhile_stays_theirs_and_is_named(lab:
     await_whole(lab)
 
 
-def test_allocation_that_was_left_off_is_refused_found_and_mended_by_doctor(lab: Lab, bdops: Bdops) -> None:
+def test_allocation_that_was_left_off_is_refused_found_and_fixed_by_doctor(lab: Lab, bdops: Bdops) -> None:
     first = others_of(lab)[0]
     starts = job_control.spawns(lab, "es")
     set_allocation(lab, "transient", "primaries")
@@ -241,8 +241,8 @@ def test_allocation_that_was_left_off_is_refused_found_and_mended_by_doctor(lab:
         refused = bdops("es", "restart", first, "--yes")
         assert refused.returncode == 5, refused.stderr
         assert "ES_ALLOCATION_LEFT" in refused.stderr
-        found = bdops("doctor")
-        assert f"transient/{ENABLE}" in found.stdout
+        result = bdops("doctor")
+        assert f"transient/{ENABLE}" in result.stdout
         unasked = bdops("doctor", "--fix", "--yes")
         assert (unasked.returncode, cluster_settings(lab) == {}) == (5, False), unasked.stderr
         mended = bdops("doctor", "--fix", "--yes", "--accept-risk", "FOREIGN_SETTING")

@@ -131,7 +131,7 @@ def test_what_is_restored_already_does_not_stop_a_resume(lab: Lab, bdops: Bdops,
 def test_an_index_that_is_whole_again_is_not_replaced_unsaved(lab: Lab, bdops: Bdops, home: Path) -> None:
     ((_, _, host),) = moving.places(lab, "free")
     lab.kill(es.PROGRAM, host)
-    other = node_of(lab, next(one for one in es.HOSTS if one != host))
+    other = node_of(lab, next(name for name in es.HOSTS if name != host))
     lab.wait("it to be red", lambda: other.get("_cluster/health/free", timeout_s=CALL_S)["status"] == "red", 120)
     job_control.killed(
         lab,

@@ -16,7 +16,7 @@ from bdops.components.es.lab.load import REPOSITORY, repository_dir
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support import job_control
-from tests.support.es.snapshots import PATH, counts, leftovers, listed, names, put_back, restore_lab, taken
+from tests.support.es.snapshots import PATH, counts, listed, names, put_back, remaining_objects, restore_lab, taken
 from tests.support.sampling import some
 
 __all__ = ["restore_lab"]
@@ -55,7 +55,7 @@ def test_made_under_writes_held_proved_and_pruned(lab: Lab, bdops: Bdops) -> Non
         proved = bdops("es", "snapshot", "drill", "one", "--yes", timeout_s=240)
         assert proved.returncode == 0, proved.stderr
     assert count[0] > 100
-    assert not leftovers(lab)
+    assert not remaining_objects(lab)
     held = bdops("es", "snapshot", "hold", "two", "--yes", "--reason", "audit", timeout_s=60)
     assert held.returncode == 0, held.stderr
     rows = listed(bdops)
@@ -116,11 +116,11 @@ def test_killed_at_any_event_a_resume_comes_to_the_same_end(verb: str, lab: Lab,
         resumed = bdops("jobs", "resume", timeout_s=240)
         assert resumed.returncode == 0 or "no job is paused" in resumed.stderr, f"{moment}: {resumed.stderr}"
         assert job_control.newest_state(lab).status == "done", moment
-        assert not leftovers(lab), moment
+        assert not remaining_objects(lab), moment
         assert not job_control.remains(lab), moment
         if verb == "create":
-            found = any_node(lab).get(f"{PATH}/k{n}", timeout_s=30)["snapshots"]
-            assert [s["state"] for s in found] == ["SUCCESS"], moment
+            response = any_node(lab).get(f"{PATH}/k{n}", timeout_s=30)["snapshots"]
+            assert [s["state"] for s in response] == ["SUCCESS"], moment
             assert [m for m in names(lab) if m.startswith("bdops-mark-state-1-")], moment
             any_node(lab).delete(f"{PATH}/bdops-mark-state-*", timeout_s=60)
         if verb == "prune":
@@ -167,12 +167,12 @@ def test_the_global_state_is_compared_and_brought_back(lab: Lab, bdops: Bdops) -
         node.put(template, {"template": {"settings": {"number_of_replicas": 2}}}, timeout_s=30)
         node.put("_component_template/bdops-later", {"template": {}}, timeout_s=30)
         diff = bdops("es", "snapshot", "diff", "state", "--index", "orders", "--detailed-exitcode", "-o", "json")
-        found = {
+        result = {
             (d["part"], d["name"]): (d["change"], d["before"], d["after"]) for d in diff.json["data"]["differences"]
         }
         assert diff.returncode == 6
-        assert found.pop(("settings", setting)) == ("changed", "900", "800")
-        assert {k: v[0] for k, v in found.items()} == {
+        assert result.pop(("settings", setting)) == ("changed", "900", "800")
+        assert {k: v[0] for k, v in result.items()} == {
             ("component_templates", "bdops-test"): "changed",
             ("component_templates", "bdops-later"): "added",
         }
@@ -224,10 +224,10 @@ def test_one_that_was_closed_is_restored_by_a_resume_and_opened_by_an_abort(lab:
         node.post("orders/_close", timeout_s=60)
 
     killed_when_closed()
-    assert leftovers(lab) == ["orders"]
+    assert remaining_objects(lab) == ["orders"]
     aborted = bdops("jobs", "abort", timeout_s=120)
     assert aborted.returncode == 0, aborted.stderr
-    assert not leftovers(lab)
+    assert not remaining_objects(lab)
     node.put("orders/_doc/later", {"number": 1}, {"refresh": "true"}, timeout_s=30)
     killed_when_closed()
     resumed = bdops("jobs", "resume", timeout_s=120)
@@ -249,7 +249,7 @@ def test_an_index_that_somebody_has_made_meanwhile_is_not_replaced(lab: Lab, hom
     assert resumed.returncode == 7, resumed.stderr
     assert "customers: created by somebody else" in resumed.stderr
     assert bdops("jobs", "abort", timeout_s=120).returncode == 0
-    assert not leftovers(lab)
+    assert not remaining_objects(lab)
     assert node.get("customers/_doc/new", timeout_s=30)["found"]
     put_back(lab, "customers")
 
@@ -259,10 +259,10 @@ def test_an_aborted_drill_leaves_nothing(lab: Lab, home: Path, bdops: Bdops) -> 
     with job_control.running(lab, home, "es", "snapshot", "drill", "load", "--yes") as (process, await_event):
         await_event("verified", act="drill-restore")
         process.kill()
-    assert leftovers(lab)
+    assert remaining_objects(lab)
     aborted = bdops("jobs", "abort", timeout_s=120)
     assert aborted.returncode == 0, aborted.stderr
-    assert not leftovers(lab)
+    assert not remaining_objects(lab)
 
 
 def test_a_repository_that_is_read_only_fails_by_name_and_nothing_good_goes(lab: Lab, bdops: Bdops) -> None:
@@ -292,7 +292,7 @@ def test_a_damaged_file_is_found_by_the_drill_and_proves_nothing(lab: Lab, bdops
         assert "damaged" in drilled.stderr
         assert job_control.newest_state(lab).status == "aborted"
     assert not [n for n in names(lab) if n.startswith("bdops-mark-proved-")]
-    assert not leftovers(lab)
+    assert not remaining_objects(lab)
 
 
 @contextmanager

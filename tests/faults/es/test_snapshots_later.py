@@ -106,7 +106,7 @@ def test_a_new_index_is_not_taken_for_the_restored_one(
 
 
 @pytest.mark.thorough
-def test_a_resumed_restore_that_cannot_save_goes_on_only_if_told(lab: Lab, home: Path, bdops: Bdops) -> None:
+def test_a_resumed_restore_that_cannot_save_goes_on_only_if_accepted(lab: Lab, home: Path, bdops: Bdops) -> None:
     node, documents = any_node(lab), counts(lab)
     taken(lab, "base", "customers")
     job_control.killed(lab, home, "after", "step_done", "es", "snapshot", "restore", "base", "--into-place", "--yes")

@@ -27,7 +27,7 @@ SHAPES: tuple[dict[str, Any], ...] = (
 
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
-def test_from_the_threshold_that_is_told_elasticsearch_moves_nothing(
+def test_from_the_reported_threshold_elasticsearch_moves_nothing(
     lab: Lab, tmp_path: Path, shape: dict[str, Any], seed: int
 ) -> None:
     state = cluster(copies=60 * sum(shape["zones"]), disk_gb=2500, seed=100 + seed, **shape)

@@ -66,13 +66,13 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
     try:
         put_in = bdops("lab", "fault", fault.name, "--name", lab.name)
         assert put_in.returncode == 0, put_in.stderr
-        found = checks(bdops)
+        results = checks(bdops)
         disk = f"node1:{es.data_dirs(lab, 'node1')[0]}"
-        assert {code for code in fault.shows if found[code]["severity"] in ("ok", "unknown")} == set(), found
+        assert {code for code in fault.shows if results[code]["severity"] in ("ok", "unknown")} == set(), results
         named = [
-            o for code in fault.shows for o in found[code]["objects"] if o["object"] == NAMES.get(fault.name, disk)
+            o for code in fault.shows for o in results[code]["objects"] if o["object"] == NAMES.get(fault.name, disk)
         ]
-        assert named, found
+        assert named, results
         if fault.name in ("es-red", "es-shard-corrupted"):
             assert len({b for o in named for b in o["blames"]}) == 1
             assert any(re.search("FileNotFound|NoSuchFile|CorruptIndex", o["detail"]) for o in named)
@@ -106,12 +106,12 @@ def test_a_killed_node_is_named_and_blamed_for_its_shards(bdops, lab, eventually
     bdops("lab", "kill", "es/node3", "--name", lab.name)
     try:
         eventually(lambda: "ES_UNASSIGNED_SHARDS" in not_ok(bdops), 120)
-        found = checks(bdops)
-        assert [o["object"] for o in found["ES_NODES"]["objects"]] == [name]
-        assert found["ES_NODES"]["severity"] == "critical"
-        assert {b for o in found["ES_UNASSIGNED_SHARDS"]["objects"] for b in o["blames"]} == {name}
-        assert {b for o in found["ES_MASTER_QUORUM"]["objects"] for b in o["blames"]} == {name}
-        assert found["ES_ALLOCATION_SETTINGS"]["severity"] == "ok"
+        results = checks(bdops)
+        assert [o["object"] for o in results["ES_NODES"]["objects"]] == [name]
+        assert results["ES_NODES"]["severity"] == "critical"
+        assert {b for o in results["ES_UNASSIGNED_SHARDS"]["objects"] for b in o["blames"]} == {name}
+        assert {b for o in results["ES_MASTER_QUORUM"]["objects"] for b in o["blames"]} == {name}
+        assert results["ES_ALLOCATION_SETTINGS"]["severity"] == "ok"
     finally:
         bdops("lab", "start", "es/node3", "--name", lab.name)
     eventually(lambda: not_ok(bdops) == set(), 120)
@@ -129,17 +129,17 @@ def test_a_paused_node_costs_its_own_checks_and_the_run_is_in_time(who: str, bdo
     bdops("lab", "pause", f"es/{host}", "--name", lab.name)
     try:
         started = time.monotonic()
-        found = checks(bdops, "--timeout", "3s")
+        results = checks(bdops, "--timeout", "3s")
         assert time.monotonic() - started < 8
-        assert f"{lab.name}/es/{host}" in [o["object"] for o in found["ES_NODES"]["objects"]]
-        assert found["ES_NODES"]["severity"] == "critical"
-        assert found["ES_HEAP"]["severity"] == "unknown"
+        assert f"{lab.name}/es/{host}" in [o["object"] for o in results["ES_NODES"]["objects"]]
+        assert results["ES_NODES"]["severity"] == "critical"
+        assert results["ES_HEAP"]["severity"] == "unknown"
         if who == "elected":
-            assert found["ES_MASTER"]["severity"] == "critical"
-            assert found["ES_STATUS"]["severity"] == "unknown"
+            assert results["ES_MASTER"]["severity"] == "critical"
+            assert results["ES_STATUS"]["severity"] == "unknown"
         else:
-            assert found["ES_ALLOCATION_SETTINGS"]["severity"] == "ok"
-            assert found["ES_BACKUP_AGE"]["severity"] == "ok"
+            assert results["ES_ALLOCATION_SETTINGS"]["severity"] == "ok"
+            assert results["ES_BACKUP_AGE"]["severity"] == "ok"
     finally:
         bdops("lab", "resume", f"es/{host}", "--name", lab.name)
     eventually(lambda: not_ok(bdops) == set(), 120)
@@ -175,13 +175,13 @@ def test_watermarks_are_reckoned_as_the_nodes_themselves_reckon_them(lab) -> Non
             node.put("_cluster/settings", {"persistent": settings}, timeout_s=10)
             state = read_state(lab.deployment("es"), timeout_s=10, readings=frozenset({"settings", "servers"}))
             assert state.settings is not None
-            found = parse_watermarks(state.settings)
+            watermarks = parse_watermarks(state.settings)
             stats = node_of(lab, "node1").get("_nodes/_local/stats/fs", timeout_s=10)
             for path in next(iter(stats["nodes"].values()))["fs"]["data"]:
                 total = path["total_in_bytes"]
                 for level in ("low", "high", "flood_stage"):
                     key = f"{level}_watermark_free_space_in_bytes".replace("stage_watermark_", "stage_")
-                    ours = getattr(found, level).free_needed_bytes(total)
+                    ours = getattr(watermarks, level).free_needed_bytes(total)
                     assert ours == pytest.approx(path[key], abs=2), (case, level)
     finally:
         node.put("_cluster/settings", {"persistent": every}, timeout_s=10)
@@ -213,7 +213,7 @@ def test_the_saved_state_has_nothing_unread_and_no_id_in_place_of_a_name(bdops, 
     ],
     ids=["TLS to plaintext", "the transport's port"],
 )
-def test_a_port_that_is_another_is_told_as_that(changes: dict[str, Any], words: str, lab: Lab) -> None:
+def test_a_wrong_port_is_reported(changes: dict[str, Any], words: str, lab: Lab) -> None:
     plain = lab.deployment("es").instances[0]
     node = Node(replace(plain, settings=replace(plain.settings, **changes)))
     with pytest.raises(Unreachable, match=words):

@@ -38,10 +38,10 @@ def test_the_next_poll_sees_a_changed_index_setting(lab: Lab) -> None:
     node = any_node(lab)
     node.put(INDEX, {"settings": {"number_of_replicas": 0}}, timeout_s=CALL_S)
     try:
-        with closing(EsDriver(lab.deployment("es"))) as actor:
+        with closing(EsDriver(lab.deployment("es"))) as driver:
             for limit in (1001, 1002):
                 node.put(f"{INDEX}/_settings", {"index.mapping.total_fields.limit": limit}, timeout_s=CALL_S)
-                indices = actor.read(timeout_s=CALL_S).indices or ()
+                indices = driver.read(timeout_s=CALL_S).indices or ()
                 assert [index.most_fields for index in indices if index.name == INDEX] == [limit]
     finally:
         node.delete(INDEX, timeout_s=CALL_S)

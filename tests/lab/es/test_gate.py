@@ -38,7 +38,7 @@ STAY_AWAY = {"gate-required-gone", "gate-excluded", "gate-limit", "gate-off", "g
 
 
 @pytest.fixture
-def actor(lab: Lab) -> Iterator[EsDriver]:
+def driver(lab: Lab) -> Iterator[EsDriver]:
     made = EsDriver(lab.deployment("es"))
     yield made
     set_cluster(lab, dict.fromkeys((WATERMARK + "low", WATERMARK + "high", WATERMARK + "flood_stage", AWARENESS)))
@@ -50,12 +50,12 @@ def set_cluster(lab: Lab, settings: Mapping[str, Any]) -> None:
     any_node(lab).put("_cluster/settings", {"persistent": settings}, timeout_s=CALL_S)
 
 
-def settled(actor: EsDriver, before: EsState | None = None) -> EsState:
+def settled(driver: EsDriver, before: EsState | None = None) -> EsState:
     """The state once nothing is being started and nobody is waited for; all nodes must be there, node1 anew."""
     old = {m.ephemeral_id for m in before.members or () if m.name == "node1"} if before else set()
     deadline = time.monotonic() + PATIENCE_S
     while time.monotonic() < deadline:
-        state = actor.read(timeout_s=10)
+        state = driver.read(timeout_s=10)
         shards = state.shards or ()
         busy = [s for s in shards if s.state == "INITIALIZING" or s.relocating_to]
         busy += [s for s in shards if s.unassigned and (s.unassigned.delayed or s.primary)]
@@ -92,26 +92,26 @@ def make(lab: Lab, name: str, nodes: str, shards: int = 1) -> None:
 
 
 @pytest.mark.thorough  # tests/unit/components/es/test_gates.py has the rules
-def test_copies_stay_away_as_the_gate_says(lab: Lab, actor: EsDriver) -> None:
+def test_copies_stay_away_as_the_gate_predicts(lab: Lab, driver: EsDriver) -> None:
     set_cluster(lab, {AWARENESS: []})
     for name, (nodes, _) in INDICES.items():
         make(lab, name, nodes, shards=2 if name == "gate-limit" else 1)
-    settled(actor)
+    settled(driver)
     for name, (_, settings) in INDICES.items():
         any_node(lab).put(f"{name}/_settings", settings or {"index.priority": "1"}, timeout_s=CALL_S)
     set_cluster(lab, {AWARENESS: None})
-    state = settled(actor)
+    state = settled(driver)
     assert foreseen(lab, state) == STAY_AWAY
     restart(lab)
-    assert lost(settled(actor, state)) == STAY_AWAY
+    assert lost(settled(driver, state)) == STAY_AWAY
 
 
 @pytest.mark.thorough
-def test_no_copy_comes_back_to_a_disk_over_the_low_watermark(lab: Lab, actor: EsDriver) -> None:
+def test_no_copy_comes_back_to_a_disk_over_the_low_watermark(lab: Lab, driver: EsDriver) -> None:
     make(lab, "gate-plain", "node1,node3")
     set_cluster(lab, {WATERMARK + "low": "1%", WATERMARK + "high": "99%", WATERMARK + "flood_stage": "99%"})
     time.sleep(1)
-    state = settled(actor)
+    state = settled(driver)
     assert "gate-plain" in foreseen(lab, state)
     restart(lab)
-    assert lost(settled(actor, state)) == {"gate-plain"}
+    assert lost(settled(driver, state)) == {"gate-plain"}

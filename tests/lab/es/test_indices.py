@@ -77,7 +77,7 @@ def test_old_indices_go_and_the_protected_ones_stay(lab: Lab, bdops: Bdops) -> N
     assert there(lab) == before - {"2020.01.01", "2020.01.04"}
 
 
-def test_it_says_which_are_in_no_snapshot(lab: Lab, bdops: Bdops) -> None:
+def test_it_reports_which_are_in_no_snapshot(lab: Lab, bdops: Bdops) -> None:
     node = any_node(lab)
     paths = node.get("_nodes/_local/settings", {"flat_settings": "true"}, timeout_s=CALL_S)["nodes"]
     root = next(iter(paths.values()))["settings"]["path.repo"]
@@ -140,19 +140,19 @@ def test_sizes_choose_the_oldest_and_are_metrics(lab: Lab, bdops: Bdops, tmp_pat
 
 def test_the_gate_sees_what_changed_after_the_plan(lab: Lab) -> None:
     make(lab, "1", at="2020-01-01")
-    name, node, actor = f"{P}-1", any_node(lab), EsDriver(lab.deployment("es"))
-    wish, state = RetentionRequest(patterns=(ALL,), age_by="newest"), actor.read(timeout_s=30)
-    (one,) = date_indices(
-        state, read_facts(node, {name}).values(), wish, {name: newest_document(node, name, "@timestamp")}
+    name, node, driver = f"{P}-1", any_node(lab), EsDriver(lab.deployment("es"))
+    request, state = RetentionRequest(patterns=(ALL,), age_by="newest"), driver.read(timeout_s=30)
+    (dated,) = date_indices(
+        state, read_facts(node, {name}).values(), request, {name: newest_document(node, name, "@timestamp")}
     )
     ((step,),) = steps_in_waves(
-        "es", [steps.target(steps.DELETE, one, wish, state.taken_at)], GateFacts(names=frozenset())
+        "es", [steps.target(steps.DELETE, dated, request, state.taken_at)], GateFacts(names=frozenset())
     )
-    assert actor.obstacles(step, [step]) == ()
+    assert driver.obstacles(step, [step]) == ()
     write(lab, "1", "2024-01-01")
     node.put(f"{name}/_alias/{P}_in", timeout_s=CALL_S)
-    assert {r.rule for r in actor.obstacles(step, [step])} == {"ES_INDEX_PROTECTED", "ES_INDEX_WRITTEN"}
-    actor.close()
+    assert {r.rule for r in driver.obstacles(step, [step])} == {"ES_INDEX_PROTECTED", "ES_INDEX_WRITTEN"}
+    driver.close()
 
 
 def day(days: int) -> str:
@@ -184,21 +184,21 @@ def test_full_disks_cost_old_indices_only_when_a_part_is_asked_for(lab: Lab, bdo
 
 def test_an_index_stays_when_the_disks_have_room_by_the_time_of_its_step(lab: Lab) -> None:
     make(lab, "1")
-    actor = EsDriver(lab.deployment("es"))
+    driver = EsDriver(lab.deployment("es"))
     try:
-        state = actor.read(timeout_s=30)
-        wish = RetentionRequest(
+        state = driver.read(timeout_s=30)
+        request = RetentionRequest(
             patterns=(ALL,), over_percent=99.99, on_nodes=tuple(s.name for s in state.servers or ())
         )
-        going = date_indices(state, read_facts(any_node(lab), {f"{P}-1"}).values(), wish, {})
-        targets = steps.targets(steps.DELETE, going, wish, state.taken_at)
+        going = date_indices(state, read_facts(any_node(lab), {f"{P}-1"}).values(), request, {})
+        targets = steps.targets(steps.DELETE, going, request, state.taken_at)
         ((step,),) = steps_in_waves("es", targets, GateFacts(names=frozenset()))
-        said: list[str] = []
-        context: Any = SimpleNamespace(say=said.append, wait=Event().wait)
-        actor._retention()._change(steps.DELETE, step, context)
+        messages: list[str] = []
+        context: Any = SimpleNamespace(say=messages.append, wait=Event().wait)
+        driver._retention()._change(steps.DELETE, step, context)
     finally:
-        actor.close()
-    assert (there(lab), said) == ({"1"}, [f"{P}-1 stays: the disks are not over 99.99 % any more"])
+        driver.close()
+    assert (there(lab), messages) == ({"1"}, [f"{P}-1 stays: the disks are not over 99.99 % any more"])
 
 
 def test_indices_of_the_future_go_where_there_is_one_of_today(lab: Lab, bdops: Bdops) -> None:
@@ -226,18 +226,18 @@ def test_indices_are_closed_and_deleted_by_their_alias_to_the_last_one(lab: Lab,
 def test_the_gate_sees_a_writer_that_has_begun_to_use_the_last_index_of_an_alias(lab: Lab) -> None:
     for name in "12":
         make(lab, name, aliases={f"{P}_in": {}})
-    node, actor, wish = any_node(lab), EsDriver(lab.deployment("es")), RetentionRequest(patterns=(ALL,))
+    node, driver, request = any_node(lab), EsDriver(lab.deployment("es")), RetentionRequest(patterns=(ALL,))
     try:
-        state, facts = actor.read(timeout_s=30), read_facts(node, {f"{P}-1", f"{P}-2"})
+        state, facts = driver.read(timeout_s=30), read_facts(node, {f"{P}-1", f"{P}-2"})
         going = [DatedIndex(facts=facts[name], dated_at=None, documents=0) for name in sorted(facts)]
-        last = steps.targets(steps.DELETE, going, wish, state.taken_at)[-1]
+        last = steps.targets(steps.DELETE, going, request, state.taken_at)[-1]
         ((step,),) = steps_in_waves("es", [last], GateFacts(names=frozenset()))
         node.delete(f"{P}-1", timeout_s=CALL_S)
-        assert actor.obstacles(step, [step]) == ()
+        assert driver.obstacles(step, [step]) == ()
         node.post(f"{P}_in/_doc", {"seconds": 1}, timeout_s=CALL_S)
-        assert [r.rule for r in actor.obstacles(step, [step])] == ["ES_INDEX_PROTECTED"]
+        assert [r.rule for r in driver.obstacles(step, [step])] == ["ES_INDEX_PROTECTED"]
     finally:
-        actor.close()
+        driver.close()
 
 
 def test_week_one_counts_from_the_end_of_its_year(lab: Lab, bdops: Bdops) -> None:

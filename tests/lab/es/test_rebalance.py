@@ -71,14 +71,14 @@ def await_sizes(lab: Lab, eventually: Callable[..., Any]) -> None:
     def known() -> bool:
         nodes = any_node(lab).get("_internal/desired_balance", timeout_s=CALL_S)["cluster_balance_stats"]["nodes"]
         on = [node for index, _, node in places(lab, OURS) if index in LARGE]
-        return all(told["actual_disk_usage_bytes"] >= 3e6 * on.count(name) for name, told in nodes.items())
+        return all(stats["actual_disk_usage_bytes"] >= 3e6 * on.count(name) for name, stats in nodes.items())
 
     eventually(known, 90)
 
 
 @pytest.mark.thorough  # the master reads the sizes of shards every 10 s at best
 @pytest.mark.parametrize("balance", ["disk,count", "disk"])
-def test_from_the_threshold_that_is_told_the_live_balancer_moves_nothing(
+def test_from_the_reported_threshold_the_live_balancer_moves_nothing(
     cleaned: Lab, bdops: Bdops, eventually: Callable[..., Any], balance: str
 ) -> None:
     """A shard of 3 MB weighs as one of 50 GB does by default. The lab's disks are all one, so bytes are what counts."""
@@ -89,14 +89,14 @@ def test_from_the_threshold_that_is_told_the_live_balancer_moves_nothing(
     uneven = bdops("es", "why-uneven", "-o", "json").json["data"]["left_alone_from"]
     assert moved_by_elasticsearch(lab, uneven + 0.015) == 0
     set_settings(lab, {THRESHOLD: "100"})
-    told = max(1.0, bdops(*asked, "--dry-run", "-o", "json").json["data"]["left_alone_from"])
+    threshold = max(1.0, bdops(*asked, "--dry-run", "-o", "json").json["data"]["left_alone_from"])
     done = bdops(*asked, "--yes")
     assert done.returncode == 0, done.stderr
     await_sizes(lab, eventually)
-    assert moved_by_elasticsearch(lab, told) == 0
-    below = moved_by_elasticsearch(lab, max(1.0, told - 0.1))
-    print(f"{balance}: 0 moves from {uneven:.2f} before and from {told:.2f} after; 0.1 below that: {below}")
-    assert below or told < 1.1
+    assert moved_by_elasticsearch(lab, threshold) == 0
+    below = moved_by_elasticsearch(lab, max(1.0, threshold - 0.1))
+    print(f"{balance}: 0 moves from {uneven:.2f} before and from {threshold:.2f} after; 0.1 below that: {below}")
+    assert below or threshold < 1.1
 
 
 @pytest.mark.thorough  # the gate is a pure function, and tested so
@@ -138,18 +138,18 @@ def test_shards_that_are_written_to_are_spread(cleaned: Lab, bdops: Bdops) -> No
 
 
 @pytest.mark.thorough  # the move is watched for a while
-def test_a_move_that_hangs_is_told(
+def test_a_move_that_hangs_is_reported(
     cleaned: Lab, bdops: Bdops, eventually: Callable[..., Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def told() -> list[Severity]:
+    def is_reported() -> list[Severity]:
         state = COMPONENT.read_state(lab.deployment("es"), timeout_s=30, readings=frozenset({"recoveries", "shards"}))
         return [r.severity for r in run_checks(COMPONENT.checks, state, component="es") if "RECOVERY" in r.code]
 
     lab = cleaned
     moving.make_index(lab, LARGE[0], es.HOSTS[0], documents=4)
-    assert told() == []
+    assert is_reported() == []
     set_settings(lab, {moving.PACE: "20kb"})
     any_node(lab).put(f"{LARGE[0]}/_settings", {moving.PINNED: es.HOSTS[1]}, timeout_s=CALL_S)
-    eventually(lambda: told() == [Severity.OK], 60)
+    eventually(lambda: is_reported() == [Severity.OK], 60)
     monkeypatch.setattr(recoveries, "LONG_S", 1.0)
-    eventually(lambda: told() == [Severity.WARNING], 60)
+    eventually(lambda: is_reported() == [Severity.WARNING], 60)

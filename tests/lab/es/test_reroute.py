@@ -55,14 +55,14 @@ def typed(lab: Lab, home: Path, text: str, *argv: str) -> tuple[int, str]:
         text=True,
     ) as process:
         assert process.stderr is not None
-        said = ""
-        while not said.endswith("Type the name of the index: ") and (more := process.stderr.read(1)):
-            said += more
+        output = ""
+        while not output.endswith("Type the name of the index: ") and (more := process.stderr.read(1)):
+            output += more
         os.write(ours, f"{text}\n".encode())
         process.communicate(timeout=300)
     os.close(ours)
     os.close(theirs)
-    return process.returncode, said
+    return process.returncode, output
 
 
 def test_a_move_that_a_rule_forbids_is_refused_with_the_rule(lab: Lab, bdops: Bdops) -> None:
@@ -94,7 +94,7 @@ def test_a_copy_is_moved_and_taken_back_and_a_move_is_cancelled(
 
 
 @pytest.mark.thorough  # it waits 15 s for a copy that does not start
-def test_a_copy_that_was_given_up_starts_once_its_cause_is_mended(
+def test_a_copy_that_was_given_up_starts_once_its_cause_is_fixed(
     lab: Lab, bdops: Bdops, eventually: Callable[..., Any]
 ) -> None:
     """A file lies where the replica's folder is to be."""
@@ -136,11 +136,11 @@ def test_data_is_given_up_only_when_nothing_better_can_come_back(
     refused = bdops("es", "reroute", "allocate-empty", INDEX, "0", "--node", stale, *gone, "--yes")
     assert (refused.returncode, "ES_REROUTE_STALE_COPY" in refused.stderr) == (5, True), refused.stderr
     assert bdops(*take_stale, *gone).returncode == 2, "nobody is there to ask"
-    status, said = typed(lab, home, "y", *take_stale, *gone)
-    assert (status, where(lab)) == (2, {""}), said
-    assert f"since the copy on {stale} fell behind is lost" in said
-    status, said = typed(lab, home, INDEX, *take_stale, *gone)
-    assert (status, documents(lab)) == (0, 3), said
+    status, output = typed(lab, home, "y", *take_stale, *gone)
+    assert (status, where(lab)) == (2, {""}), output
+    assert f"since the copy on {stale} fell behind is lost" in output
+    status, output = typed(lab, home, INDEX, *take_stale, *gone)
+    assert (status, documents(lab)) == (0, 3), output
     assert bdops(*take_stale, *gone, "--yes").returncode == 5
 
 

@@ -30,8 +30,8 @@ WRONG = "wrong-canary"
 @pytest.fixture(scope="module")
 def secured(home: Path, new_state_dir, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Secured]:
     scratch = tmp_path_factory.mktemp("secured")
-    with secured_lab("es", home=home, state_dir=new_state_dir(), scratch=scratch) as one:
-        yield one
+    with secured_lab("es", home=home, state_dir=new_state_dir(), scratch=scratch) as secured:
+        yield secured
 
 
 def as_user(secured: Secured, user: str) -> Path:
@@ -47,7 +47,7 @@ def test_who_may_read_sees_all_of_it_and_all_is_well(user: str, secured: Secured
     assert state.unread == {}
     # No privilege on indices, and all of them are seen.
     for seen in (state.shards, state.sizes):
-        assert {one.index for one in seen or ()} == {*es_load.INDICES, ".security-7"}
+        assert {shard.index for shard in seen or ()} == {*es_load.INDICES, ".security-7"}
 
 
 def test_a_restart_and_a_snapshot_with_no_more_than_the_documented_privileges(secured: Secured) -> None:
@@ -56,8 +56,8 @@ def test_a_restart_and_a_snapshot_with_no_more_than_the_documented_privileges(se
     assert done.json["data"]["done"] == 1
     secured.run("es", "snapshot", "create", "--name", "one", "--yes")
     listed = secured.run("es", "snapshot", "list", "-o", "json").json["data"]["snapshots"]
-    (one,) = [s for s in listed if s["snapshot"] == "one"]
-    assert one["counts"]
+    (entry,) = [s for s in listed if s["snapshot"] == "one"]
+    assert entry["counts"]
 
 
 def test_an_api_key_does_for_a_check_and_a_snapshot(secured: Secured) -> None:
@@ -88,7 +88,7 @@ answers, and says no, or that we do not trust, is unknown."""
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_what_does_not_fit_is_told_as_what_it_is(name: str, secured: Secured) -> None:
+def test_a_wrong_credential_is_reported(name: str, secured: Secured) -> None:
     change, check_code, words = REFUSED[name]
     inventory = change(secured)
     check = secured.run("es", "check", "-o", "json", code=check_code, inventory=inventory)
@@ -96,9 +96,9 @@ def test_what_does_not_fit_is_told_as_what_it_is(name: str, secured: Secured) ->
     assert words in check.stdout
     (error,) = shards.json["errors"]
     assert words in error["message"]
-    said = check.stdout + check.stderr + shards.stdout + shards.stderr
-    assert WRONG not in said
-    assert WRONG_KEY not in said
+    output = check.stdout + check.stderr + shards.stdout + shards.stderr
+    assert WRONG not in output
+    assert WRONG_KEY not in output
 
 
 def read(secured: Secured, user: str) -> EsState:
@@ -125,12 +125,12 @@ def without(lab: Lab, privilege: str) -> Iterator[None]:
 def test_each_privilege_of_the_reader_is_needed_and_named_where_it_lacks(
     privilege: str, secured: Secured, eventually
 ) -> None:
-    def told() -> bool:
+    def is_reported() -> bool:
         unread = read(secured, security.READER).unread.values()
         return any("granted by the cluster privileges" in why and privilege in why for why in unread)
 
     with without(secured.lab, privilege):
-        eventually(told, 30)
+        eventually(is_reported, 30)
     eventually(lambda: read(secured, security.READER).unread == {}, 30)
 
 
@@ -151,7 +151,7 @@ def test_servers_that_were_up_are_found_up_again(secured: Secured) -> None:
     assert es.healthy(secured.lab) is None
 
 
-def test_no_secret_is_in_what_was_said_or_written(secured: Secured) -> None:
+def test_no_secret_is_in_output_or_files(secured: Secured) -> None:
     secured.run("es", "check", "-vv", code=None)
     assert "ES_" in secured.notified(secured.with_settings(password=secured.secret(WRONG)))
     secured.assert_no_secret_got_out()

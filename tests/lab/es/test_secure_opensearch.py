@@ -23,8 +23,8 @@ OWN = ".opendistro_security"
 @pytest.fixture(scope="module")
 def secured(home: Path, new_state_dir, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Secured]:
     scratch = tmp_path_factory.mktemp("secured")
-    with secured_lab("es", release="opensearch-2.19", home=home, state_dir=new_state_dir(), scratch=scratch) as one:
-        yield one
+    with secured_lab("es", release="opensearch-2.19", home=home, state_dir=new_state_dir(), scratch=scratch) as secured:
+        yield secured
 
 
 def as_user(secured: Secured, user: str) -> Path:
@@ -49,7 +49,7 @@ def test_a_restart_with_no_more_than_the_documented_permissions(secured: Secured
     assert done.json["data"]["done"] == 1
 
 
-def test_a_restore_leaves_the_users_out_and_says_what_the_plugin_refuses(secured: Secured) -> None:
+def test_a_restore_leaves_the_users_out_and_reports_what_the_plugin_refuses(secured: Secured) -> None:
     secured.run("es", "snapshot", "create", "--name", "one", "--global-state", "--yes")
     assert f"without the system indices {OWN}" in secured.run("es", "snapshot", "drill", "one", "--yes").stderr
     for asked in (("--index", OWN), ("--global-state",)):

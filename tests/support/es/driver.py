@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from typing import Any
 
 
-def context(said: list[str]) -> Any:
+def context(messages: list[str]) -> Any:
     """What an act is handed; what it says goes to `said`."""
     return SimpleNamespace(
         override=lambda *key: None,
@@ -14,6 +14,6 @@ def context(said: list[str]) -> Any:
         keep=lambda *key: None,
         waiting=lambda text: None,
         wait=lambda seconds: None,
-        say=said.append,
+        say=messages.append,
         timeout_s=5.0,
     )

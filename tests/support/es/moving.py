@@ -54,10 +54,10 @@ def make_uneven(lab: Lab) -> None:
         make_index(lab, name, es.HOSTS[1], documents=1, each_bytes=10)
     unpin(lab, [*LARGE, *SMALL])
     await_settled(lab)
-    lab.wait("the nodes to tell the true sizes", lambda: _are_sizes_told(lab), 120)
+    lab.wait("the nodes to tell the true sizes", lambda: _are_sizes_reported(lab), 120)
 
 
-def _are_sizes_told(lab: Lab) -> bool:
+def _are_sizes_reported(lab: Lab) -> bool:
     """A node keeps a shard's size for 10 s: just after the lab's load, it tells 227 bytes for 60 KB of segments."""
 
     def copies(api: str, params: Mapping[str, str]) -> dict[tuple[str, str, str], Any]:
@@ -86,8 +86,8 @@ def await_settled(lab: Lab) -> None:
 
 def settings(lab: Lab) -> dict[str, str]:
     """All that somebody has set for the cluster."""
-    found = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
-    return {**found["persistent"], **found["transient"]}
+    response = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
+    return {**response["persistent"], **response["transient"]}
 
 
 def set_settings(lab: Lab, values: Mapping[str, str | None]) -> None:
@@ -98,10 +98,10 @@ def set_settings(lab: Lab, values: Mapping[str, str | None]) -> None:
 def places(lab: Lab, indices: str = "*") -> set[tuple[str, str, str]]:
     """Index, shard and node of each copy; the node of one that moves is `node1 -> node2`, of one without ``."""
     wanted = {"filter_path": "nodes.*.name,routing_table.indices.*.shards"}
-    found = any_node(lab).get(f"_cluster/state/nodes,routing_table/{indices}", wanted, timeout_s=CALL_S)
+    response = any_node(lab).get(f"_cluster/state/nodes,routing_table/{indices}", wanted, timeout_s=CALL_S)
     return {
-        (index, number, " -> ".join(found["nodes"][n]["name"] for n in (copy["node"], copy["relocating_node"]) if n))
-        for index, routing in found["routing_table"]["indices"].items()
+        (index, number, " -> ".join(response["nodes"][n]["name"] for n in (copy["node"], copy["relocating_node"]) if n))
+        for index, routing in response["routing_table"]["indices"].items()
         for number, copies in routing["shards"].items()
         for copy in copies
     }

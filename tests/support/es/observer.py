@@ -74,7 +74,7 @@ class Client:
     def call(self, method: str, path: str, body: Any = None) -> tuple[int, Any]:
         """Status and answer. Raises Failed."""
         began = time.monotonic()
-        said: list[str] = []
+        messages: list[str] = []
         self.turn += 1
         for attempt in range(TRIES):
             url = self.urls[(self.turn + attempt) % len(self.urls)]
@@ -84,15 +84,15 @@ class Client:
             try:
                 status, answer = exchange(url, method, path, body, TIMEOUT_S)
             except (OSError, http.client.HTTPException, Refused, ValueError) as e:
-                said.append(f"{url}: {type(e).__name__} {e}")
+                messages.append(f"{url}: {type(e).__name__} {e}")
                 continue
             if status in AGAIN:
-                said.append(f"{url}: HTTP {status} {json.dumps(answer)[:200]}")
+                messages.append(f"{url}: HTTP {status} {json.dumps(answer)[:200]}")
                 continue
             self.requests += 1
             self.worst_ms = max(self.worst_ms, (time.monotonic() - began) * 1000)
             return status, answer
-        raise Failed(f"{method} {path}: {'; '.join(said)}")
+        raise Failed(f"{method} {path}: {'; '.join(messages)}")
 
 
 @dataclass
@@ -204,7 +204,7 @@ class Sampler:
             # All from one answer: a node that loses its master between two would be
             # called red, for `_cluster/health` says so as long as there is no master.
             _, state = exchange(url, "GET", VIEW, None, 2)
-            names = {node: found["name"] for node, found in state.get("nodes", {}).items()}
+            names = {node: member["name"] for node, member in state.get("nodes", {}).items()}
             return {
                 "master": names.get(state.get("master_node") or ""),
                 "term": state["metadata"]["cluster_coordination"]["term"],
@@ -284,16 +284,16 @@ def concluded(writers: list[Writer], searchers: list[Searcher], sampler: Sampler
 def all_documents(client: Writer) -> list[int]:
     """The number of every document that a search finds, page by page."""
     client.call("POST", f"/{client.index}/_refresh")
-    found: list[int] = []
+    ids: list[int] = []
     body: dict[str, Any] = {"size": 5000, "sort": [{"n": "asc"}], "_source": False}
     while True:
         status, answer = client.call("POST", f"/{client.index}/_search?allow_partial_search_results=false", body)
         if status != 200:
             raise AssertionError(f"the documents cannot be counted: HTTP {status} {json.dumps(answer)[:300]}")
         hits = answer["hits"]["hits"]
-        found += [hit["sort"][0] for hit in hits]
+        ids += [hit["sort"][0] for hit in hits]
         if len(hits) < body["size"]:
-            return found
+            return ids
         body["search_after"] = hits[-1]["sort"]
 
 

@@ -28,7 +28,7 @@ def restore_lab(lab: Lab, bdops: Bdops) -> Iterator[None]:
     for name in names(lab) - before:
         any_node(lab).delete(f"{PATH}/{name}", timeout_s=60)
     assert names(lab) == before
-    assert not leftovers(lab)
+    assert not remaining_objects(lab)
     after = counts(lab)
     if after != documents:
         put_back(lab, *(i for i in INDICES if after.get(i) != documents.get(i)))
@@ -52,8 +52,8 @@ def names(lab: Lab) -> set[str]:
 def counts(lab: Lab) -> dict[str, int]:
     """The documents of each index of the load; one that is closed has none to be seen."""
     node = any_node(lab)
-    found = node.get("_cluster/health", {"level": "indices", "expand_wildcards": "open"}, timeout_s=30)["indices"]
-    return {i: node.get(f"{i}/_count", timeout_s=30)["count"] for i in INDICES if i in found}
+    response = node.get("_cluster/health", {"level": "indices", "expand_wildcards": "open"}, timeout_s=30)["indices"]
+    return {i: node.get(f"{i}/_count", timeout_s=30)["count"] for i in INDICES if i in response}
 
 
 def taken(lab: Lab, name: str, indices: str = "*", *, global_state: bool = False) -> None:
@@ -63,7 +63,7 @@ def taken(lab: Lab, name: str, indices: str = "*", *, global_state: bool = False
     assert done["snapshot"]["state"] == "SUCCESS", done
 
 
-def leftovers(lab: Lab) -> list[str]:
+def remaining_objects(lab: Lab) -> list[str]:
     """Indices that a drill or a restore has left, or left closed."""
     of_indices = {"level": "indices", "expand_wildcards": "open,closed"}
     node = any_node(lab)

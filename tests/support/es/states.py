@@ -60,14 +60,14 @@ def member(name: str, roles: Sequence[str] = ALL_ROLES) -> Member:
 
 def copies(index: str, number: int, nodes: Sequence[str | None], **first: Any) -> list[Shard]:
     """Copies of one shard: the first is the primary, None is one without a node."""
-    found = []
+    shards = []
     for position, node in enumerate(nodes):
         lost = None if node else Unassigned(reason="NODE_LEFT")
         fields: dict[str, Any] = {"state": "STARTED" if node else "UNASSIGNED", "node": node, "unassigned": lost}
         if position == 0:
             fields |= first
-        found.append(Shard(index=index, shard=number, primary=position == 0, **fields))
-    return found
+        shards.append(Shard(index=index, shard=number, primary=position == 0, **fields))
+    return shards
 
 
 def cluster(
@@ -90,8 +90,8 @@ def cluster(
     every = tuple(shards)
     replicas: dict[str, int] = {}
     for shard in every:
-        mine = sum(s.index == shard.index and s.shard == shard.shard for s in every)
-        replicas[shard.index] = max(replicas.get(shard.index, 0), mine - 1)
+        copy_count = sum(s.index == shard.index and s.shard == shard.shard for s in every)
+        replicas[shard.index] = max(replicas.get(shard.index, 0), copy_count - 1)
     lost = [s for s in every if not s.is_active]
     health = "red" if any(s.primary for s in lost) else "yellow" if lost else "green"
     fields: dict[str, Any] = {

@@ -65,19 +65,19 @@ def kafka(mechanisms: Sequence[str], *, metadata: int = 3) -> Handler:
 
 def test_a_reachable_endpoint_describes_its_server() -> None:
     with serving(elasticsearch()) as port:
-        found = visit("es", port)
-    assert (found.state, found.said, found.listens, found.certificate) == ("open", "version 8.19.1", True, None)
+        result = visit("es", port)
+    assert (result.state, result.said, result.listens, result.certificate) == ("open", "version 8.19.1", True, None)
 
 
 def test_a_certificate_is_reported_with_its_names_and_expiry(tmp_path: Path) -> None:
     ca, context = certificate(tmp_path)
     with serving(elasticsearch(), tls=context) as port:
-        found = visit("es", port, tls={"ca": str(ca)})
-    assert found.state == "open", found
-    assert found.certificate
-    assert (found.certificate.trusted, found.certificate.names) == (True, ("127.0.0.1",))
-    assert found.certificate.until
-    assert found.certificate.issuer
+        result = visit("es", port, tls={"ca": str(ca)})
+    assert result.state == "open", result
+    assert result.certificate
+    assert (result.certificate.trusted, result.certificate.names) == (True, ("127.0.0.1",))
+    assert result.certificate.until
+    assert result.certificate.issuer
 
 
 def test_a_tls_mismatch_suggests_the_inventory_line(tmp_path: Path) -> None:
@@ -92,9 +92,9 @@ def test_a_tls_mismatch_suggests_the_inventory_line(tmp_path: Path) -> None:
 def test_the_port_of_another_system_is_identified(tmp_path: Path, over_tls: bool) -> None:
     _, context = certificate(tmp_path)
     with serving(zookeeper, tls=context if over_tls else None) as port:
-        found = visit("kafka", port)
-    assert (found.state, found.said) == ("shut", "this is ZooKeeper's client port")
-    assert (found.change or "").startswith("port: ")
+        result = visit("kafka", port)
+    assert (result.state, result.said) == ("shut", "this is ZooKeeper's client port")
+    assert (result.change or "").startswith("port: ")
 
 
 def test_a_web_server_at_kafkas_port_is_a_web_server() -> None:
@@ -104,9 +104,9 @@ def test_a_web_server_at_kafkas_port_is_a_web_server() -> None:
 
 def test_an_unidentified_web_server_may_be_the_right_one() -> None:
     with serving(answers("HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n")) as port:
-        found = visit("es", port)
-    assert (found.state, found.change) == ("shut", None)
-    assert "HTTP 503" in found.said
+        result = visit("es", port)
+    assert (result.state, result.change) == ("shut", None)
+    assert "HTTP 503" in result.said
 
 
 @pytest.mark.parametrize(
@@ -132,45 +132,45 @@ def test_a_kafka_listener_reports_its_security_protocol(
         given["sasl"]["password"] = {"env": "WORD"}
     _, context = certificate(tmp_path)
     with serving(kafka(offered), tls=context if over_tls else None) as port:
-        found = visit("kafka", port, security=given)
-    assert (found.state, found.change) == ("shut" if line else "open", line), found.said
+        result = visit("kafka", port, security=given)
+    assert (result.state, result.change) == ("shut" if line else "open", line), result.said
 
 
 def test_a_controller_listener_is_not_a_broker_listener() -> None:
     with serving(kafka([], metadata=53)) as controller, serving(kafka([])) as broker:
         assert visit("kafka", controller).said == "this is the listener of a Kafka controller"
         both = seed_instance(SeedAddress.of("kafka", f"127.0.0.1:{broker}"), {"controller_port": controller})
-        for roles, port, said in (("controller", controller, ""), ("controller", broker, "a Kafka broker")):
+        for roles, port, message in (("controller", controller, ""), ("controller", broker, "a Kafka broker")):
             settings = replace(both.settings, controller_port=port)
-            one = replace(both, roles=frozenset({roles}), settings=settings)
-            assert said in visits(ENDPOINTS.of(one))[0].said
+            server = replace(both, roles=frozenset({roles}), settings=settings)
+            assert message in visits(ENDPOINTS.of(server))[0].said
 
 
-def doors_of(name: str, port: int, **settings: Any) -> dict[str, ProbeResult]:
+def probe_endpoints(name: str, port: int, **settings: Any) -> dict[str, ProbeResult]:
     """What came of each door of a server, by its name."""
-    doors = component(name).endpoints
-    assert doors
-    return {v.door: v for v in visits(doors.of(seed_instance(SeedAddress.of(name, f"127.0.0.1:{port}"), settings)))}
+    endpoints = component(name).endpoints
+    assert endpoints
+    return {v.door: v for v in visits(endpoints.of(seed_instance(SeedAddress.of(name, f"127.0.0.1:{port}"), settings)))}
 
 
 def test_zookeeper_four_letter_words_and_admin_server() -> None:
     stats = json.dumps({"command": "server_stats", "version": "3.9.5-x, built on", "error": None})
     with serving(words({})) as closed, serving(http({"server_stats": stats})) as admin:
-        found = doors_of("zk", closed, admin_port=admin)
-    assert (found["AdminServer"].state, found["AdminServer"].said) == ("open", "ZooKeeper 3.9.5")
-    assert found["four-letter words"].change == "four_letter_words: false"
-    assert "whitelist" in found["four-letter words"].said
+        results = probe_endpoints("zk", closed, admin_port=admin)
+    assert (results["AdminServer"].state, results["AdminServer"].said) == ("open", "ZooKeeper 3.9.5")
+    assert results["four-letter words"].change == "four_letter_words: false"
+    assert "whitelist" in results["four-letter words"].said
     with serving(words({"srvr": SRVR})) as port:
-        found = doors_of("zk", port, admin_port=unused_port())
-    assert found["four-letter words"].state == "open"
-    assert found["AdminServer"].change == "admin_port: null"
+        results = probe_endpoints("zk", port, admin_port=unused_port())
+    assert results["four-letter words"].state == "open"
+    assert results["AdminServer"].change == "admin_port: null"
 
 
 SIMPLE = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
 
 
 @pytest.mark.parametrize(
-    ("exception", "text", "state", "said", "change"),
+    ("exception", "text", "state", "message", "change"),
     [
         ("security.AccessControlException", SIMPLE, "shut", "KERBEROS", "security: kerberos"),
         ("ipc.RpcNoSuchProtocolException", "Unknown protocol: X", "shut", "another Hadoop server", None),
@@ -178,7 +178,7 @@ SIMPLE = "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]"
     ],
 )
 def test_a_namenode_exception_shows_whether_the_login_worked(
-    exception: str, text: str, state: str, said: str, change: str | None
+    exception: str, text: str, state: str, message: str, change: str | None
 ) -> None:
     server = hadoop(lambda *_: error(f"org.apache.hadoop.{exception}", text))
 
@@ -187,9 +187,9 @@ def test_a_namenode_exception_shows_whether_the_login_worked(
             server(connection)
 
     with serving(handle) as port:
-        found = doors_of("hdfs", unused_port(), rpc_port=port, user="tester")["RPC"]
-    assert (found.state, found.change) == (state, change), found.said
-    assert said in found.said
+        results = probe_endpoints("hdfs", unused_port(), rpc_port=port, user="tester")["RPC"]
+    assert (results.state, results.change) == (state, change), results.said
+    assert message in results.said
 
 
 @pytest.mark.parametrize("tls", [None, {}])
@@ -197,19 +197,19 @@ def test_an_unresponsive_server_fails_at_the_deadline(tls: dict[str, str] | None
     """And nobody is told to take TLS out: a paused server says neither that it has it nor that it has not."""
     started = time.monotonic()
     with serving(silent) as port:
-        found = visit("es", port, tls=tls)
-    assert (found.state, found.listens, found.speaks, found.change) == ("shut", True, None, None)
-    assert "no response" in found.said
+        result = visit("es", port, tls=tls)
+    assert (result.state, result.listens, result.speaks, result.change) == ("shut", True, None, None)
+    assert "no response" in result.said
     assert time.monotonic() - started < 12
 
 
 def test_a_closed_port_and_an_unresolvable_name() -> None:
-    found = visits(
+    results = visits(
         port_endpoints({"port": unused_port()}, "127.0.0.1") + port_endpoints({"port": 1}, "nowhere.invalid")
     )
-    assert [(v.state, v.listens) for v in found] == [("shut", False), ("shut", None)]
-    assert "nothing listens" in found[0].said
-    assert "does not resolve" in found[1].said
+    assert [(v.state, v.listens) for v in results] == [("shut", False), ("shut", None)]
+    assert "nothing listens" in results[0].said
+    assert "does not resolve" in results[1].said
 
 
 def test_a_component_without_endpoints_needs_only_a_listening_port() -> None:

@@ -21,8 +21,8 @@ ADDRESS = own_address(1)
 
 @pytest.fixture(scope="module")
 def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
-    with running_sshd(tmp_path_factory.mktemp("sshd"), ADDRESS, eventually) as one:
-        yield one
+    with running_sshd(tmp_path_factory.mktemp("sshd"), ADDRESS, eventually) as sshd:
+        yield sshd
 
 
 def of_ssh(host: Host) -> ProbeResult:
@@ -32,25 +32,25 @@ def of_ssh(host: Host) -> ProbeResult:
 
 
 def test_a_successful_login(host: Host) -> None:
-    found = of_ssh(host)
-    assert (found.state, found.login, found.name) == ("open", user(), "prod/node1"), found
+    result = of_ssh(host)
+    assert (result.state, result.login, result.name) == ("open", user(), "prod/node1"), result
 
 
 @pytest.mark.parametrize(
-    ("ssh", "said", "hint"),
+    ("ssh", "message", "hint"),
     [
         ({"known_hosts": "/dev/null"}, "the host key is not known", "then accept it"),
         ({"keys": ("/nowhere",)}, "; key /nowhere", "Set ssh.user and ssh.keys"),
         ({"port": 1}, "nothing listens there", "that this is its port"),
     ],
 )
-def test_a_failed_login(host: Host, ssh: dict[str, object], said: str, hint: str) -> None:
-    found = of_ssh(replace(host, ssh=replace(host.ssh, **ssh)))  # type: ignore[arg-type]
-    assert found.state == "shut"
-    assert said in found.said
-    assert hint in (found.hint or "")
+def test_a_failed_login(host: Host, ssh: dict[str, object], message: str, hint: str) -> None:
+    result = of_ssh(replace(host, ssh=replace(host.ssh, **ssh)))  # type: ignore[arg-type]
+    assert result.state == "shut"
+    assert message in result.said
+    assert hint in (result.hint or "")
 
 
 def test_an_ssh_port_given_for_another_server(host: Host) -> None:
-    found = visit("es", SSH_PORT, address=ADDRESS)
-    assert (found.state, found.said) == ("shut", "this is an sshd")
+    result = visit("es", SSH_PORT, address=ADDRESS)
+    assert (result.state, result.said) == ("shut", "this is an sshd")

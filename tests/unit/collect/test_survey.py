@@ -33,7 +33,7 @@ def test_advice_needs_no_ssh_for_hosts_without_it(tmp_path: Path, ssh: str, by_p
     names = ("kafka", "zk", "es", "hdfs")
     (cluster,) = load_inventory(file, {name: settings(name) for name in names}).clusters
     subjects = [Subject(component=component(d.component), target=d) for d in cluster.deployments]
-    found = survey(subjects, timeout_s=5, now=datetime.now(UTC))
-    down = [result for result in found.results if result.code in DOWN]
+    results = survey(subjects, timeout_s=5, now=datetime.now(UTC))
+    down = [result for result in results.results if result.code in DOWN]
     assert {result.code: "check.no_ssh" in result.causes for result in down} == dict.fromkeys(DOWN, by_provider)
     assert any(hint.command[:2] == ("bdops", "logs") for result in down for hint in result.advice) is not by_provider

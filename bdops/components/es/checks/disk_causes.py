@@ -113,8 +113,8 @@ def _is_percentage_too_strict(state: EsState, marks: Watermarks, full: Iterable[
     # Frozen nodes have a watermark of their own, if the version has one.
     nodes = [
         node
-        for node, its in node_roles(state).items()
-        if holds_data(its) and not (marks.frozen and is_dedicated_frozen(its))
+        for node, roles in node_roles(state).items()
+        if holds_data(roles) and not (marks.frozen and is_dedicated_frozen(roles))
     ]
     return all(_has_headroom(disks.get(node), marks) for node in nodes)
 

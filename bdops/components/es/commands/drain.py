@@ -54,12 +54,12 @@ def register(app: App) -> None:
 
 
 def _run(
-    session: Session, words: Sequence[str], act: str, accepted: tuple[str, ...] = (), *, stopped: bool = False
+    session: Session, words: Sequence[str], action: str, accepted: tuple[str, ...] = (), *, stopped: bool = False
 ) -> None:
     from bdops.components.es.operations.drain import exclusion, stop
 
     def targets(driver: Any, state: Any, names: Collection[str]) -> tuple[Target, ...]:
-        return stop.targets(state, names) if stopped else exclusion.targets(state, names, act)
+        return stop.targets(state, names) if stopped else exclusion.targets(state, names, action)
 
     plan_and_run(session, "es", ",".join(words), targets, command=session.command, options={"accepted": accepted})
 

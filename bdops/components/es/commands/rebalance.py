@@ -43,14 +43,14 @@ def register(app: App) -> None:
         from bdops.components.es.operations.rebalance import imbalance, pools
 
         session = get_session(ctx)
-        found = session.state("es", selector, state, pools.PLANNING_FIELDS)
+        collected = session.state("es", selector, state, pools.PLANNING_FIELDS)
         undesired = None
         if not state:
             from bdops.components.es.operations.rebalance.requests import responding_node, undesired_allocations
 
-            with responding_node(session.deployment("es", selector), found) as node:
+            with responding_node(session.deployment("es", selector), collected) as node:
                 undesired = undesired_allocations(node, timeout_s=session.timeout_s)
-        session.show(imbalance.why_uneven(found, undesired))
+        session.show(imbalance.why_uneven(collected, undesired))
 
     @app.command()
     def rebalance(
@@ -103,11 +103,11 @@ def register(app: App) -> None:
             raise UsageError(
                 "--measure needs a time, and --balance write-load", hint="--balance write-load --measure 5m"
             )
-        found, plan, notes = _plan(session, asked, state, measure_s or MEASURE_S)
+        collected, plan, notes = _plan(session, asked, state, measure_s or MEASURE_S)
         carry = partial(_run, session, plan, keep=keep, slots=slots, accepted=accepted)
         present_plan(
             session,
-            plan_report(plan, found, keep=keep, verbose=session.verbose > 0, notes=notes),
+            plan_report(plan, collected, keep=keep, verbose=session.verbose > 0, notes=notes),
             carry if plan.moves and not state else None,
             consequences=["shards stay available while they move, but searches and writes may slow down"],
             pending=bool(plan.moves) and detailed_exitcode,

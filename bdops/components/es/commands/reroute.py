@@ -160,7 +160,7 @@ def _move(
 
 
 def _force_primary(
-    session: Session, act: str, index: str, shard: int, node: str | None, risks: list[str] | None
+    session: Session, action: str, index: str, shard: int, node: str | None, risks: list[str] | None
 ) -> None:
     from bdops.cli.job_runner import confirm_by_name
     from bdops.components.es.collect.recoveries import Recoveries
@@ -171,16 +171,16 @@ def _force_primary(
     primary = plan.lost_primary(state, index, shard)
     with responding_node(session.deployment("es", None), state, min_timeout_s=session.timeout_s) as entry:
         stores = plan.parse_stores(Recoveries(lambda: entry).explained(primary))
-    if act == plan.EMPTY and node:
+    if action == plan.EMPTY and node:
         node = plan.member(state, node)
     else:
         # The gate refuses a valid copy, and says why.
         what = f"has a stale copy of {index}[{shard}] that can be read"
         node = plan.select_node(state, node, stores.stale or stores.good, what, "--node")
     order = plan.Order(index=index, shard=shard, node=node, lost_at=plan.lost_at(primary))
-    loss = plan.describe_loss(state, act, order, stores)
+    loss = plan.describe_loss(state, action, order, stores)
     ask = partial(confirm_by_name, session, f"{loss}.\nThis cannot be undone.", "index", index)
-    _run(session, [plan.target(state, act, order, loss)], risks, ask)
+    _run(session, [plan.target(state, action, order, loss)], risks, ask)
 
 
 def _run(

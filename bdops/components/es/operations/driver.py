@@ -77,7 +77,7 @@ WAY_BACK: Mapping[str, str] = {
     moves.MOVE: "Shards are moved back to the nodes that had them. That copies their data again.",
     moves.SET_THRESHOLD: "The threshold of Elasticsearch's balancer is restored.",
     exclusion.DRAIN: "Drained nodes may get shards again. Elasticsearch decides which.",
-    **dict.fromkeys(retention.ACTS, "Closed indices are opened again. Deleted ones come back only from a snapshot."),
+    **dict.fromkeys(retention.ACTIONS, "Closed indices are opened again. Deleted ones come back only from a snapshot."),
 }
 
 
@@ -171,11 +171,11 @@ class EsDriver(BaseDriver):
             restart.FLUSH: lambda: Action(self._flush),
             stop.LEAVE: lambda: Action(lambda step, context: None, stop.has_left),
             restart.ALLOCATION_BACK: lambda: Action(self._restore_allocation, _shards_back, once_per_run=True),
-            **_each((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda name: self._drainer().act(name)),
-            **_each((moves.MOVE, moves.SET_THRESHOLD), lambda name: self._mover().act(name)),
-            **_each(plan.ACTS, lambda name: self._rerouter().act(name)),
-            **_each(retention.ACTS, lambda name: self._retention().act(name)),
-            **_each(registration.ACTS, partial(registration.act, self.entry)),
+            **_each((exclusion.DRAIN, exclusion.UNDRAIN, EMPTY), lambda name: self._drainer().action(name)),
+            **_each((moves.MOVE, moves.SET_THRESHOLD), lambda name: self._mover().action(name)),
+            **_each(plan.ACTIONS, lambda name: self._rerouter().action(name)),
+            **_each(retention.ACTIONS, lambda name: self._retention().action(name)),
+            **_each(registration.ACTIONS, partial(registration.action, self.entry)),
             **_each(SNAPSHOT_ACTIONS, lambda name: self._repository_of(step).act(step, name)),
         }
 
@@ -195,8 +195,8 @@ class EsDriver(BaseDriver):
             ),
             moves.MOVE: lambda: self._move_obstacles(step, job),
             RESTORE: lambda: self._restore_obstacles(step_arguments(step, restore.InPlaceRestore), job),
-            **dict.fromkeys(plan.ACTS, lambda: self._rerouter().obstacles(step)),
-            **dict.fromkeys(retention.ACTS, lambda: self._retention().obstacles(step, job)),
+            **dict.fromkeys(plan.ACTIONS, lambda: self._rerouter().obstacles(step)),
+            **dict.fromkeys(retention.ACTIONS, lambda: self._retention().obstacles(step, job)),
         }
         gate = find_gate(step, gates)
         return gate() if gate else ()

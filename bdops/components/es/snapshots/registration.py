@@ -22,7 +22,7 @@ from bdops.errors import BdopsError, OperationFailed, UsageError
 from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
 
 REGISTER, CLEAN_UP_REPOSITORY = "repository-register", "repository-clean-up"
-ACTS = (REGISTER, CLEAN_UP_REPOSITORY)
+ACTIONS = (REGISTER, CLEAN_UP_REPOSITORY)
 CALL_S = 60.0
 CLEAN_UP_S = 1800.0
 _SECRET = re.compile(r"secret|password|access_key|session_token|credential|sas_token|^key$", re.IGNORECASE)
@@ -152,9 +152,9 @@ def clean_up_target(name: str) -> Target:
     return Target(name=name, acts=(CLEAN_UP_REPOSITORY,), role="repository", note=note, args=args)
 
 
-def act(entry: Callable[[], Node], name: str) -> Action:
-    """Return one of ACTS. `entry` returns a responding node that knows a master."""
-    acts = {
+def action(entry: Callable[[], Node], name: str) -> Action:
+    """Return one of ACTIONS. `entry` returns a responding node that knows a master."""
+    actions = {
         REGISTER: Action(
             lambda step, _: _register(entry(), step_arguments(step, Registration)),
             lambda state, step, baseline: _is_registered(entry(), step_arguments(step, Registration)),
@@ -162,7 +162,7 @@ def act(entry: Callable[[], Node], name: str) -> Action:
         ),
         CLEAN_UP_REPOSITORY: Action(lambda step, context: _clean_up(entry(), step_arguments(step, CleanUp), context)),
     }
-    return acts[name]
+    return actions[name]
 
 
 def _is_registered(node: Node, args: Registration) -> Progress:

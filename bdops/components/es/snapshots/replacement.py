@@ -51,16 +51,16 @@ class Replacement:
 
     def of(self, record: SnapshotRecord) -> InPlaceRestore:
         """Return the arguments of the step that replaces them."""
-        anew = self.recreated
-        made = [name for name in self.indices if name in self.wanted and (name in anew or name not in self.live)]
+        recreated = self.recreated
+        made = [name for name in self.indices if name in self.wanted and (name in recreated or name not in self.live)]
         return InPlaceRestore(
             id=record.id,
             destination=record.destination,
             taken_at=record.taken_at.isoformat(),
             indices=self.indices,
             replaced={name: index.signature for name, index in self.live.items()},
-            deleted_first=tuple(anew),
-            their_allocation={name: kept_settings(self.live[name].allocation, same_shards=False) for name in anew},
+            deleted_first=tuple(recreated),
+            their_allocation={name: kept_settings(self.live[name].allocation, same_shards=False) for name in recreated},
             new_shards={name: shards for name in made if (shards := self.wanted[name].shards)},
             sequence_numbers=self.sequence_numbers,
         )

@@ -231,7 +231,7 @@ class EsRepository:
     def act(self, step: Step, name: str) -> Action:
         # A restored global state cannot be verified later: it applies at once, and clients keep changing it.
         verifiable = not step_arguments(step, restore.RestoreKind).global_state
-        acts = {
+        actions = {
             CREATE: snapshot_action(
                 lambda s, c: self._create(step_arguments(s, NewSnapshot), c), self._created, self._cancel
             ),
@@ -246,7 +246,7 @@ class EsRepository:
                 lambda s: restore_test.clean_up(self.entry(), step_arguments(s, RenamedRestore)),
             ),
         }
-        return acts[name]
+        return actions[name]
 
     def _compare(self, step: Step, context: ActionContext) -> None:
         restore_test.compare(self.entry(), step_arguments(step, RenamedRestore), context)

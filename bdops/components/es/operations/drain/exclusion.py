@@ -57,9 +57,9 @@ def node_names(state: EsState, instances: Collection[str]) -> tuple[str, ...]:
     return tuple(sorted(n.name for n in state.expected or () if n.instance in instances))
 
 
-def targets(state: EsState, instances: Collection[str], act: str) -> tuple[Target, ...]:
+def targets(state: EsState, instances: Collection[str], action: str) -> tuple[Target, ...]:
     """Return one target that drains or undrains all these instances."""
-    return (target(state, node_names(state, instances), act),)
+    return (target(state, node_names(state, instances), action),)
 
 
 def undo_targets(state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
@@ -77,15 +77,17 @@ def undo_targets(state: EsState, steps: Sequence[Step]) -> tuple[Target, ...]:
     )
 
 
-def target(state: EsState, nodes: Collection[str], act: str) -> Target:
+def target(state: EsState, nodes: Collection[str], action: str) -> Target:
 
     names = tuple(sorted(nodes))
     note = (
-        f"{plural(len(copies_on(state, nodes)), 'copy', 'copies')} to move" if act == DRAIN else "shards may come back"
+        f"{plural(len(copies_on(state, nodes)), 'copy', 'copies')} to move"
+        if action == DRAIN
+        else "shards may come back"
     )
-    if act == DRAIN and (limit := limit_without(state, nodes)):
+    if action == DRAIN and (limit := limit_without(state, nodes)):
         note += f". {limit.render()}"
-    if act == DRAIN and is_managed_by_eck(state):
+    if action == DRAIN and is_managed_by_eck(state):
         note += f". {Advice('es.excludes.eck').render()}"
     in_file = {
         setting.name for setting in cluster_filters(state) if setting.excludes and setting.level == "defaults"
@@ -97,8 +99,8 @@ def target(state: EsState, nodes: Collection[str], act: str) -> Target:
         )
     before = split_names(state.settings.value(EXCLUDE)) if state.settings else names
     return Target(
-        name=f"{state.cluster}/es {act} {','.join(names)}",
-        acts=(GATE, DRAIN) if act == DRAIN else (act,),
+        name=f"{state.cluster}/es {action} {','.join(names)}",
+        acts=(GATE, DRAIN) if action == DRAIN else (action,),
         role="drain",
         note=note,
         args=as_json(Excluded(nodes=names, already=tuple(name for name in names if name in before))),
@@ -144,7 +146,7 @@ class Drainer:
     copied_bytes: Callable[[Collection[str]], Mapping[Arrival, int]]
     why: Callable[[Shard], str]
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
         """Return an action. EMPTY repeats the drain right before a stop, because a pause removes the exclusion."""
         return {DRAIN: Action(self._drain), EMPTY: Action(self._drain), UNDRAIN: Action(self._undrain)}[name]
 

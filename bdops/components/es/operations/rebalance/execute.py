@@ -54,7 +54,7 @@ class Mover:
     change: Change
     copied_bytes: Callable[[Collection[str]], Mapping[Arrival, int]]
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
 
         return {MOVE: Action(self._move, abandon=self._abandon), SET_THRESHOLD: Action(self._set_threshold)}[name]
 

@@ -48,11 +48,11 @@ class Factors:
 
 def balance_factors(settings: ClusterSettings) -> Factors:
     """Return the cluster's factors. Bytes have no weight before 8.6 and in OpenSearch."""
-    told = {name: settings.value(f"{BALANCE}{name}") for name in ("shard", "index", "disk_usage", "write_load")}
+    reported = {name: settings.value(f"{BALANCE}{name}") for name in ("shard", "index", "disk_usage", "write_load")}
     threshold = settings.value(THRESHOLD)
-    if threshold is None or told["shard"] is None or told["index"] is None:
+    if threshold is None or reported["shard"] is None or reported["index"] is None:
         raise StateUnknown(f"{BALANCE}* is not known: the state was saved without it", hint="read the cluster itself")
-    value = {name: parse_java_float(text or "0") for name, text in told.items()}
+    value = {name: parse_java_float(text or "0") for name, text in reported.items()}
     return Factors(
         shard=value["shard"],
         index=value["index"],

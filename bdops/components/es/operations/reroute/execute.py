@@ -40,54 +40,56 @@ class Rerouter:
     read: Callable[[], EsState]
     entry: Callable[[], Node]
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
         return Action(self._retry if name == RETRY else partial(self._order, name))
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:
         """Return the reasons not to run a step now, from a fresh state and a dry run. Raises BdopsError."""
-        state, act = self.read(), step.acts[-1]
+        state, action = self.read(), step.acts[-1]
         if missing := unknown_reason(state, plan.REQUIRED_FIELDS, "ES_REROUTE_READING"):
             return (missing,)
         recoveries = Recoveries(self.entry)
-        if act == RETRY:
+        if action == RETRY:
             failed, known_roles = plan.failed(state), node_roles(state)
             explained = failed if len(failed) <= _MAX_EXPLAINED else []
             nodes = [m.name for m in state.members or () if holds_data(known_roles[m.name])]
             return plan.retry_obstacles([parse.explanation(recoveries.explained(s)) for s in explained], nodes)
         order = step_arguments(step, Order)
-        copy = _affected_copy(state, act, order)
+        copy = _affected_copy(state, action, order)
         if copy is None:
             return ()
         reasons: list[Reason] = []
-        if act != CANCEL:
+        if action != CANCEL:
             reasons += plan.changed_loss_obstacles(order, copy)
-            reasons += plan.loss_obstacles(state, act, copy, plan.parse_stores(recoveries.explained(copy)))
-        if refusal := self._refusal(act, order, dry_run=True):
+            reasons += plan.loss_obstacles(state, action, copy, plan.parse_stores(recoveries.explained(copy)))
+        if refusal := self._refusal(action, order, dry_run=True):
             reasons.append(plan.reason("ES_REROUTE_REFUSED", [order.name], refusal))
         return tuple(reasons)
 
-    def _refusal(self, act: str, order: Order, *, dry_run: bool) -> str | None:
+    def _refusal(self, action: str, order: Order, *, dry_run: bool) -> str | None:
         """Send the command, or only validate it, and return why it is refused, or None."""
         command: dict[str, Any] = {"index": order.index, "shard": order.shard, "node": order.node}
-        if act != CANCEL:
+        if action != CANCEL:
             command["accept_data_loss"] = True
         try:
-            (refusal,) = reroute(self.entry(), [{_COMMANDS[act]: command}], dry_run=dry_run, timeout_s=CALL_S)
+            (refusal,) = reroute(self.entry(), [{_COMMANDS[action]: command}], dry_run=dry_run, timeout_s=CALL_S)
         except OperationFailed as e:
             return e.message
         return refusal and ": ".join(refusal)
 
-    def _order(self, act: str, step: Step, context: ActionContext) -> None:
+    def _order(self, action: str, step: Step, context: ActionContext) -> None:
         order, state = step_arguments(step, Order), self.read()
         if state.shards is None:
             raise StateUnknown(f"the routing table cannot be read: {state.unread.get('shards', 'no response')}")
-        if _affected_copy(state, act, order) is None:
-            over = f"is no longer recovering on {order.node}" if act == CANCEL else "has a primary now, or was deleted"
+        if _affected_copy(state, action, order) is None:
+            over = (
+                f"is no longer recovering on {order.node}" if action == CANCEL else "has a primary now, or was deleted"
+            )
             context.say(f"{order.name} {over}, so no command is sent")
-        elif refusal := self._refusal(act, order, dry_run=False):
+        elif refusal := self._refusal(action, order, dry_run=False):
             hint = why_command(order.index)
             raise OperationFailed(f"Elasticsearch refuses it: {refusal}", hint=hint, code="ES_REROUTE_REFUSED")
-        if act != CANCEL:
+        if action != CANCEL:
             self._await_started({order.name: 1}, context)
 
     def _retry(self, step: Step, context: ActionContext) -> None:
@@ -124,12 +126,12 @@ class Rerouter:
             context.wait(INTERVAL_S)
 
 
-def _affected_copy(state: EsState, act: str, order: Order) -> Shard | None:
+def _affected_copy(state: EsState, action: str, order: Order) -> Shard | None:
     """Return the copy that a command is about, or None if there is nothing left to do.
 
     That matters for a cancel: Elasticsearch also accepts it for a replica that has started, and drops that replica.
     """
     copies = [s for s in state.shards or () if (s.index, s.shard) == (order.index, order.shard)]
-    if act == CANCEL:
+    if action == CANCEL:
         return next((s for s in copies if order.node in plan.receiving_nodes([s])), None)
     return next((s for s in copies if s.primary and not s.node), None)

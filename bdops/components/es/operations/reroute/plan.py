@@ -27,7 +27,7 @@ from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list, plural
 from bdops.errors import Refused, StateUnknown, UsageError
 
-RETRY, CANCEL, STALE, EMPTY = ACTS = ("retry-failed", "cancel", "allocate-stale", "allocate-empty")
+RETRY, CANCEL, STALE, EMPTY = ACTIONS = ("retry-failed", "cancel", "allocate-stale", "allocate-empty")
 REQUIRED_FIELDS = ("members", "shards", "indices")
 
 RULES: Mapping[str, str] = {
@@ -184,24 +184,24 @@ def retry_target(state: EsState) -> Target:
     )
 
 
-def target(state: EsState, act: str, order: Order, note: str) -> Target:
+def target(state: EsState, action: str, order: Order, note: str) -> Target:
     """Return a CANCEL, STALE or EMPTY step."""
     name = f"{state.cluster}/es {order.name} on {order.node}"
-    return Target(name=name, acts=(GATE, act), role="reroute", note=note, args=as_json(order))
+    return Target(name=name, acts=(GATE, action), role="reroute", note=note, args=as_json(order))
 
 
-def describe_loss(state: EsState, act: str, order: Order, copies_on_disk: Stores) -> str:
+def describe_loss(state: EsState, action: str, order: Order, copies_on_disk: Stores) -> str:
     """Describe what STALE or EMPTY loses, and which snapshot could restore it instead."""
     others = [
         node
         for node in (*copies_on_disk.good, *copies_on_disk.stale, *copies_on_disk.damaged)
-        if act == EMPTY or node != order.node
+        if action == EMPTY or node != order.node
     ]
     shards = len({s.shard for s in state.shards or () if s.index == order.index})
     part = "the whole index" if shards == 1 else f"one of the {shards} shards of the index"
     what = (
         f"All documents of {order.name} ({part}) are lost"
-        if act == EMPTY
+        if action == EMPTY
         else f"All that was written to {order.name} ({part}) since the copy on {order.node} fell behind is lost. "
         "Elasticsearch does not report how much that is"
     )
@@ -257,7 +257,7 @@ def changed_loss_obstacles(order: Order, primary: Shard) -> Iterator[Reason]:
         yield reason("ES_REROUTE_OTHER_LOSS", [primary.name], harm)
 
 
-def loss_obstacles(state: EsState, act: str, primary: Shard, copies_on_disk: Stores) -> Iterator[Reason]:
+def loss_obstacles(state: EsState, action: str, primary: Shard, copies_on_disk: Stores) -> Iterator[Reason]:
     """Yield the reasons not to discard an unassigned primary's data now."""
     name, lost = [primary.name], primary.unassigned
     if copies_on_disk.verdict in ("awaiting_info", "unknown"):
@@ -279,7 +279,7 @@ def loss_obstacles(state: EsState, act: str, primary: Shard, copies_on_disk: Sto
             f"not in the cluster, and may have a good copy of {primary.name}: start it, unless it is gone permanently"
         )
         yield reason("ES_REROUTE_NODE_AWAY", away, harm, acceptable=True)
-    if act == EMPTY and copies_on_disk.stale:
+    if action == EMPTY and copies_on_disk.stale:
         allocate_stale = command("bdops es reroute", STALE, primary.index, primary.shard)
         harm = f"it has a stale copy: `{allocate_stale}` loses less"
         yield reason("ES_REROUTE_STALE_COPY", copies_on_disk.stale, harm, acceptable=True)

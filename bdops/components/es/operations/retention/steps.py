@@ -40,7 +40,7 @@ from bdops.core.units import format_duration, format_list, format_size
 from bdops.errors import BdopsError, OperationFailed
 from bdops.plugin.driver import Action, ActionContext
 
-DELETE, CLOSE, OPEN = ACTS = ("delete-index", "close-index", "open-index")
+DELETE, CLOSE, OPEN = ACTIONS = ("delete-index", "close-index", "open-index")
 CHANGE_S = 120.0
 """Closing flushes every copy first."""
 
@@ -76,14 +76,14 @@ class IndexArgs:
     snapshot: str | None = None
 
 
-def targets(act: str, selected: Sequence[DatedIndex], request: RetentionRequest, now: datetime) -> list[Target]:
+def targets(action: str, selected: Sequence[DatedIndex], request: RetentionRequest, now: datetime) -> list[Target]:
     """Return the steps for these indices, in this order."""
     steps, thinned, after = [], set[str](), None
     for index in selected:
-        steps.append(target(act, index, request, now, tuple(a for a in index.facts.known_as if a in thinned), after))
+        steps.append(target(action, index, request, now, tuple(a for a in index.facts.known_as if a in thinned), after))
         if _is_only_for_space(index, request, now):
             after = index.facts.name
-        if act == DELETE:
+        if action == DELETE:
             thinned.update(index.facts.known_as)
     return steps
 
@@ -95,7 +95,7 @@ def _is_only_for_space(index: DatedIndex, request: RetentionRequest, now: dateti
 
 
 def target(
-    act: str,
+    action: str,
     index: DatedIndex,
     request: RetentionRequest,
     now: datetime,
@@ -132,10 +132,10 @@ def target(
         age = format_duration(abs(now - index.dated_at).total_seconds())
         note.append(f"{age} old" if index.dated_at <= now else f"its date ends in {age}")
     note += [] if index.size_bytes is None else [format_size(index.size_bytes)]
-    if act == DELETE:
+    if action == DELETE:
         note.append("in NO good snapshot" if index.snapshot == NONE else f"snapshot: {index.snapshot}")
-    acts = (act,) if act == OPEN else (GATE, act)
-    return Target(name=args.index, acts=acts, role="index", note=", ".join(note), args=as_json(args))
+    actions = (action,) if action == OPEN else (GATE, action)
+    return Target(name=args.index, acts=actions, role="index", note=", ".join(note), args=as_json(args))
 
 
 def undo_targets(state: EsState, steps: Sequence[Step]) -> Iterator[Target]:
@@ -216,7 +216,7 @@ class IndexRetention:
     read: Callable[[frozenset[str]], EsState]
     entry: Callable[[], Node]
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
         return Action(partial(self._change, name))
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
@@ -256,7 +256,7 @@ class IndexRetention:
             return f"the disks are not over {args.over_percent:g} % any more"
         return None
 
-    def _change(self, act: str, step: Step, context: ActionContext) -> None:
+    def _change(self, action: str, step: Step, context: ActionContext) -> None:
         args, node = step_arguments(step, IndexArgs), self.entry()
         spared = self._spared(args, node, context)
         live = live_indices(node, [args.index]).get(args.index)
@@ -268,18 +268,18 @@ class IndexRetention:
             return
         indices: Any = node.calls(timeout_s=CHANGE_S + CALL_S).indices
         waits = dict.fromkeys(("master_timeout", "timeout"), f"{CHANGE_S / 2:.0f}s")
-        if act == DELETE:
+        if action == DELETE:
             response = indices.delete(index=args.index, **waits)
-        elif act == CLOSE:
+        elif action == CLOSE:
             response = indices.close(index=args.index, ignore_unavailable=True, wait_for_active_shards=0, **waits)
         else:
             response = indices.open(index=args.index, ignore_unavailable=True, **waits)
         live = live_indices(node, [args.index]).get(args.index)
-        if live and live.uuid == args.uuid and (act == DELETE or live.closed != (act == CLOSE)):
+        if live and live.uuid == args.uuid and (action == DELETE or live.closed != (action == CLOSE)):
             raise OperationFailed(
                 f"{args.index} is still {'closed' if live.closed else 'open'}; the cluster returned {response}",
                 hint=command("bdops es shards --index", args.index),
                 code="ES_INDEX_UNCHANGED",
             )
-        if response.get("shards_acknowledged") is False and act == OPEN:
+        if response.get("shards_acknowledged") is False and action == OPEN:
             context.say(f"{args.index} is open, but not all primaries have started: `{why_command(args.index)}`")

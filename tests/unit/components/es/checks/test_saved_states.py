@@ -147,7 +147,7 @@ def state(name: str) -> EsState:
     return load_state(DATA / f"{name}.json", {"es": EsState})
 
 
-def judged(name: str) -> dict[str, CheckResult]:
+def check_results(name: str) -> dict[str, CheckResult]:
     """The results of all checks whose readings are in the state."""
     results = run_checks(COMPONENT.checks, state(name), component="es")
     return {r.code: r for r in results if ABSENT not in r.summary or r.objects}
@@ -159,25 +159,25 @@ def test_every_data_file_is_expected_to_show_something() -> None:
 
 @pytest.mark.parametrize("name", EXPECTED)
 def test_a_state_shows_these_checks_and_no_others(name: str) -> None:
-    found = {
+    result = {
         code: (r.severity.value, {o.object for o in r.objects})
-        for code, r in judged(name).items()
+        for code, r in check_results(name).items()
         if r.severity is not Severity.OK
     }
-    assert found == EXPECTED[name]
+    assert result == EXPECTED[name]
 
 
-def assert_live_run_tells_as_much(found: EsState) -> None:
+def assert_declared_fields_suffice(collected: EsState) -> None:
     """A live run reads for a check what it names, and no more; `servers` are there in any case."""
     for check in COMPONENT.checks:
         names = {*check.needs, *check.uses, "servers"}
-        less = replace(found, **dict.fromkeys((ALL_FIELDS | {"logs"}) - names, None))
-        assert run_checks([check], less, component="es") == run_checks([check], found, component="es"), check.code
+        less = replace(collected, **dict.fromkeys((ALL_FIELDS | {"logs"}) - names, None))
+        assert run_checks([check], less, component="es") == run_checks([check], collected, component="es"), check.code
 
 
 @pytest.mark.parametrize("name", EXPECTED)
 def test_a_check_declares_all_fields_that_it_uses(name: str) -> None:
-    assert_live_run_tells_as_much(state(name))
+    assert_declared_fields_suffice(state(name))
 
 
 def test_every_check_is_shown_not_ok_by_some_state() -> None:
@@ -185,61 +185,61 @@ def test_every_check_is_shown_not_ok_by_some_state() -> None:
 
 
 def test_a_node_that_left_is_blamed_for_its_copies_even_where_only_its_id_is_known() -> None:
-    results = judged("node_killed")
+    results = check_results("node_killed")
     for code in ("ES_NODES", "ES_STATUS", "ES_UNASSIGNED_SHARDS", "ES_MASTER_QUORUM"):
         assert {b for o in results[code].objects for b in o.blames} == {"prod/es/node3"}, code
 
 
 def test_a_lost_voter_is_named_when_its_id_can_only_be_the_one_node_that_is_missing() -> None:
-    assert "down (node3)" in judged("node_killed")["ES_MASTER_QUORUM"].summary
+    assert "down (node3)" in check_results("node_killed")["ES_MASTER_QUORUM"].summary
 
 
 def test_a_copy_that_failed_is_explained_by_its_node_and_its_error() -> None:
-    (found,) = [o for o in judged("red")["ES_UNASSIGNED_SHARDS"].objects if o.object == "orders[0] primary"]
-    assert found.severity is Severity.CRITICAL
-    assert found.blames == ("prod/es/node2",)
-    assert "CorruptIndexException" in found.detail
-    assert "max_retry: node1, node3" in found.detail
+    (finding,) = [o for o in check_results("red")["ES_UNASSIGNED_SHARDS"].objects if o.object == "orders[0] primary"]
+    assert finding.severity is Severity.CRITICAL
+    assert finding.blames == ("prod/es/node2",)
+    assert "CorruptIndexException" in finding.detail
+    assert "max_retry: node1, node3" in finding.detail
 
 
 def test_an_unknown_decider_is_quoted() -> None:
-    (found,) = [o for o in judged("red")["ES_UNASSIGNED_SHARDS"].objects if o.object == "wide[0] replica"]
-    assert "a_new_rule: node2 (its own words)" in found.detail
+    (finding,) = [o for o in check_results("red")["ES_UNASSIGNED_SHARDS"].objects if o.object == "wide[0] replica"]
+    assert "a_new_rule: node2 (its own words)" in finding.detail
 
 
 def test_a_setting_that_another_level_overrules_is_still_reported() -> None:
-    details = [o.detail for o in judged("settings_left")["ES_ALLOCATION_SETTINGS"].objects]
+    details = [o.detail for o in check_results("settings_left")["ES_ALLOCATION_SETTINGS"].objects]
     assert "primaries (transient)" in details
     assert "none (persistent), currently overridden by primaries" in details
 
 
 def test_an_exclude_names_the_nodes_it_matches_and_the_shards_still_there() -> None:
-    cluster, index = judged("settings_left")["ES_ALLOCATION_EXCLUDES"].objects
+    cluster, index = check_results("settings_left")["ES_ALLOCATION_EXCLUDES"].objects
     assert cluster.detail.startswith("node3,gone* (persistent) matches node3; 2 shards remaining; no other node")
     assert cluster.blames == ("prod/es/node3",)
     assert index.blames == ("prod/es/node2",)
 
 
 def test_a_read_only_index_names_the_node_whose_disk_is_full() -> None:
-    (blocked,) = [o for o in judged("disks_full")["ES_READ_ONLY_BLOCK"].objects if o.object == "logs-2026"]
+    (blocked,) = [o for o in check_results("disks_full")["ES_READ_ONLY_BLOCK"].objects if o.object == "logs-2026"]
     assert blocked.blames == ("prod/es/node2",)
 
 
 def test_an_old_backup_points_to_the_failed_snapshots() -> None:
-    results = judged("snapshots_failing")
+    results = check_results("snapshots_failing")
     assert "s3/n21" in results["ES_BACKUP_AGE"].summary
     assert "ES_BACKUP_FAILED" in (results["ES_BACKUP_AGE"].hint or "")
     assert [finding.object for finding in results["ES_BACKUP_FAILED"].objects] == ["s3/n23"]
 
 
 def test_a_fresh_snapshot_of_one_index_does_not_hide_how_old_those_of_the_others_are() -> None:
-    age = judged("snapshot_of_one_index")["ES_BACKUP_AGE"]
+    age = check_results("snapshot_of_one_index")["ES_BACKUP_AGE"]
     assert ".ds-logs-web-2026.11.01-000001, orders is up to 9 d 11 h old" in age.summary
     assert age.metrics[0].value == (9 * 24 + 11) * 3600
 
 
 def test_the_age_of_a_snapshot_counts_from_its_start_and_the_policy_sets_the_limit() -> None:
-    (metric,) = judged("healthy")["ES_BACKUP_AGE"].metrics
+    (metric,) = check_results("healthy")["ES_BACKUP_AGE"].metrics
     assert metric.value == 11 * 3600
     assert (metric.warning, metric.critical) == (26 * 3600, 52 * 3600)
 
@@ -262,8 +262,8 @@ def test_a_state_that_was_saved_loads_as_it_was(tmp_path: Path) -> None:
 
 def test_all_lifecycle_management_that_is_stopped_is_started_again() -> None:
     stopped = Lifecycle(indices="STOPPED", snapshots="STOPPED", schedules=(SnapshotSchedule(name="nightly"),))
-    (found,) = (c for c in COMPONENT.checks if c.code == "ES_LIFECYCLE")
-    (result,) = run_checks([found], cluster(lifecycle=stopped), component="es")
+    (check,) = (c for c in COMPONENT.checks if c.code == "ES_LIFECYCLE")
+    (result,) = run_checks([check], cluster(lifecycle=stopped), component="es")
     assert "`POST _ilm/start`" in (result.hint or "")
     assert "`POST _slm/start`" in (result.hint or "")
 
@@ -281,8 +281,8 @@ def test_the_status_of_a_stale_health_is_unknown() -> None:
 def test_nodes_lists_those_missing_and_those_unknown_to_the_inventory() -> None:
     problems = {r["node"]: r["problem"] for r in tables.nodes(state("node_killed")).tables[0].rows}
     assert problems == {"node1": "", "node2": "", "node3": "not in the cluster; connection refused"}
-    strangers = {r["node"]: r["problem"] for r in tables.nodes(state("stranger")).tables[0].rows}
-    assert strangers["lost"] == "not in the inventory"
+    unlisted = {r["node"]: r["problem"] for r in tables.nodes(state("stranger")).tables[0].rows}
+    assert unlisted["lost"] == "not in the inventory"
 
 
 def test_shards_are_filtered_by_index_node_and_state() -> None:
@@ -301,14 +301,14 @@ def test_the_table_of_shards_is_made_row_by_row() -> None:
     assert iter(rows) is iter(rows)
 
 
-def test_why_gives_every_rule_that_says_no_node_by_node() -> None:
+def test_why_gives_every_refusing_rule_node_by_node() -> None:
     report = tables.why(state("red"), "orders")
     assert report.status == "critical"
     rules = [(r["node"], r["rule"]) for r in report.tables[0].rows]
     assert rules == [("all", "no"), ("node2", "store"), ("node1", "max_retry"), ("node3", "max_retry")]
 
 
-def test_why_of_an_unexplained_copy_says_that_it_is_not_explained() -> None:
+def test_why_of_an_unexplained_copy_reports_that_it_is_not_explained() -> None:
     rows = list(tables.why(state("red"), "wide").tables[0].rows)
     assert any(r["shard"] == "wide[1] replica" and "not explained" in r["explanation"] for r in rows)
 
@@ -331,17 +331,17 @@ def test_only_open_indices_count_against_the_limit_of_shards() -> None:
     """Seen on a real cluster: 18 open and 48 closed shards, limit 66, and the next index was made."""
     limit = ClusterSettings(defaults={"cluster.max_shards_per_node": "22"})
     indices = [Index(name="open", shards=9), Index(name="old", shards=24, open=False)]
-    found = check_of(cluster(indices=indices, settings=limit), "ES_SHARD_LIMIT")
-    assert (found.severity, found.metrics[0].value) == (Severity.OK, 27.27)
-    assert "18 of 66 allowed shards" in found.summary
+    result = check_of(cluster(indices=indices, settings=limit), "ES_SHARD_LIMIT")
+    assert (result.severity, result.metrics[0].value) == (Severity.OK, 27.27)
+    assert "18 of 66 allowed shards" in result.summary
 
 
 def test_partially_mounted_indices_have_a_limit_of_their_own() -> None:
     limit = ClusterSettings(defaults={"cluster.max_shards_per_node": "9", "cluster.max_shards_per_node.frozen": "10"})
     indices = [Index(name="a", shards=2), Index(name="old", shards=10, replicas=0, partial=True)]
     roles = {"f": ("data_frozen",)}
-    found = check_of(cluster(("n", "f"), indices=indices, settings=limit, roles=roles), "ES_SHARD_LIMIT")
-    assert [o.object for o in found.objects] == ["cluster.max_shards_per_node.frozen"]
+    result = check_of(cluster(("n", "f"), indices=indices, settings=limit, roles=roles), "ES_SHARD_LIMIT")
+    assert [o.object for o in result.objects] == ["cluster.max_shards_per_node.frozen"]
 
 
 @pytest.mark.parametrize(
@@ -360,11 +360,11 @@ def test_the_severity_of_a_full_disk_depends_on_the_nodes_roles(
     servers = tuple(
         replace(s, disks=(Disk(path="/d", total_bytes=1000, available_bytes=available),)) for s in full.servers or ()
     )
-    found = check_of(replace(full, servers=servers), "ES_DISK")
-    assert found.severity is severity
-    assert words in f"{found.summary} {' '.join(o.detail for o in found.objects)}"
+    result = check_of(replace(full, servers=servers), "ES_DISK")
+    assert result.severity is severity
+    assert words in f"{result.summary} {' '.join(o.detail for o in result.objects)}"
 
 
 def test_advice_for_a_full_disk_warns_against_deleting_the_translog() -> None:
-    advice = judged("disks_full")["ES_DISK"].advice
+    advice = check_results("disks_full")["ES_DISK"].advice
     assert any("`translog`" in (hint.warning or "") for hint in advice)

@@ -55,17 +55,17 @@ def error(kind: type[BdopsError], port: int, **more: Any) -> BdopsError:
 
 
 def free_port() -> int:
-    with socket.socket() as one:
-        one.bind(("127.0.0.1", 0))
-        return int(one.getsockname()[1])
+    with socket.socket() as sock:
+        sock.bind(("127.0.0.1", 0))
+        return int(sock.getsockname()[1])
 
 
 def test_a_closed_port_is_unreachable() -> None:
     assert "connection refused" in error(Unreachable, free_port()).message
 
 
-def test_an_address_that_does_not_resolve_says_so() -> None:
-    one = Instance(
+def test_an_address_that_does_not_resolve_is_reported() -> None:
+    server = Instance(
         cluster="prod",
         component="es",
         host=Host(name="node1", address="no-such-host.invalid"),
@@ -73,7 +73,7 @@ def test_an_address_that_does_not_resolve_says_so() -> None:
         settings=Settings(),
     )
     with pytest.raises(Unreachable, match="does not resolve"):
-        Node(one).get("_cluster/health", timeout_s=5)
+        Node(server).get("_cluster/health", timeout_s=5)
 
 
 def test_a_half_open_port_fails_at_the_deadline() -> None:
@@ -107,15 +107,15 @@ def test_an_opensearch_refusal_names_only_the_missing_permissions(tmp_path: Path
     user = "User [name=bdops, backend_roles=[], requestedTenant=null]"
     body = json.dumps({"error": {"type": "security_exception", "reason": f"no permissions for [{lacks}] and {user}"}})
     with serving(http(body, "403 Forbidden")) as port:
-        found = error(NotAuthorised, port, user="bdops", password=a_secret(tmp_path))
-    assert found.message.endswith(words)
+        failure = error(NotAuthorised, port, user="bdops", password=a_secret(tmp_path))
+    assert failure.message.endswith(words)
 
 
-def test_opensearch_says_in_plain_text_that_a_password_is_wrong(tmp_path: Path) -> None:
+def test_opensearch_reports_in_plain_text_that_a_password_is_wrong(tmp_path: Path) -> None:
     with serving(http("Unauthorized", "401 Unauthorized")) as port:
-        found = error(NotAuthorised, port, user="bdops", password=a_secret(tmp_path))
-    assert found.message == "the server does not accept the user bdops: wrong name, password or key"
-    assert "elasticsearch-users" not in (found.hint or "")
+        failure = error(NotAuthorised, port, user="bdops", password=a_secret(tmp_path))
+    assert failure.message == "the server does not accept the user bdops: wrong name, password or key"
+    assert "elasticsearch-users" not in (failure.hint or "")
 
 
 def a_secret(folder: Path) -> SecretRef:
@@ -129,9 +129,9 @@ def test_a_wrong_password_is_not_authorised_and_the_password_is_in_no_message(tm
     seen: Requests = []
     body = json.dumps({"error": {"type": "security_exception", "reason": "unable to authenticate user [bdops]"}})
     with serving(http(body, "401 Unauthorized", seen)) as port:
-        found = error(NotAuthorised, port, user="bdops", password=a_secret(tmp_path))
-    assert "bdops" in found.message
-    assert "s3cret-canary" not in f"{found.message} {found.hint} {found.where}"
+        failure = error(NotAuthorised, port, user="bdops", password=a_secret(tmp_path))
+    assert "bdops" in failure.message
+    assert "s3cret-canary" not in f"{failure.message} {failure.hint} {failure.where}"
     assert base64.b64encode(b"bdops:s3cret-canary") in seen[0]
 
 
@@ -165,26 +165,26 @@ def test_a_missing_privilege_is_reported_with_the_servers_reason(tmp_path: Path)
     secret.chmod(0o600)
     body = json.dumps({"error": {"reason": "action [cluster:monitor/health] is unauthorized for user [bdops]"}})
     with serving(http(body, "403 Forbidden")) as port:
-        found = error(NotAuthorised, port, user="bdops", password=SecretRef(file=str(secret)))
-    assert "cluster:monitor/health" in found.message
+        failure = error(NotAuthorised, port, user="bdops", password=SecretRef(file=str(secret)))
+    assert "cluster:monitor/health" in failure.message
 
 
 def test_an_error_status_is_unknown_with_the_servers_reason() -> None:
     with serving(http('{"error": {"reason": "no master"}, "status": 503}', "503 Service Unavailable")) as port:
-        found = error(StateUnknown, port)
-    assert "no master (HTTP 503)" in found.message
+        failure = error(StateUnknown, port)
+    assert "no master (HTTP 503)" in failure.message
 
 
-def test_tls_against_plaintext_says_that_the_server_has_no_tls() -> None:
+def test_tls_against_plaintext_reports_that_the_server_has_no_tls() -> None:
     with serving(http("{}")) as port:
         assert "does not use TLS" in error(Unreachable, port, scheme="https", verify=False).message
 
 
-def test_plaintext_against_tls_says_that_the_server_may_expect_tls(tmp_path: Path) -> None:
+def test_plaintext_against_tls_reports_that_the_server_may_expect_tls(tmp_path: Path) -> None:
     _, context = certificate(tmp_path)
     with serving(http("{}"), tls=context) as port:
-        found = error(Unreachable, port)
-    assert "TLS" in found.message or "not HTTP" in found.message
+        failure = error(Unreachable, port)
+    assert "TLS" in failure.message or "not HTTP" in failure.message
 
 
 def test_only_a_certificate_of_a_known_authority_is_accepted(tmp_path: Path) -> None:
@@ -196,7 +196,7 @@ def test_only_a_certificate_of_a_known_authority_is_accepted(tmp_path: Path) -> 
         assert ask(port, scheme="https", verify=False) == {"status": "green"}
 
 
-def test_a_certificate_may_name_another_host_where_the_inventory_says_so(tmp_path: Path) -> None:
+def test_a_certificate_may_name_another_host_where_the_inventory_is_reported(tmp_path: Path) -> None:
     ca, context = certificate(tmp_path, "127.0.0.2")
     with serving(http('{"status": "green"}'), tls=context) as port:
         assert "not trusted" in error(Unreachable, port, tls=Tls(ca=str(ca))).message
@@ -222,13 +222,13 @@ def test_a_missing_ca_file_is_a_configuration_error() -> None:
 def test_the_collector_returns_an_unknown_state_at_its_deadline(handler) -> None:
     with serving(handler) as port:
         started = time.monotonic()
-        found = read_state(deployment(instance(port)), timeout_s=1.0)
+        collected = read_state(deployment(instance(port)), timeout_s=1.0)
         assert time.monotonic() - started < 3
-    results = {r.code: r.severity for r in run_checks(CHECKS, found, component="es")}
+    results = {r.code: r.severity for r in run_checks(CHECKS, collected, component="es")}
     assert Severity.OK not in results.values()
     assert results["ES_STATUS"] is Severity.UNKNOWN
-    assert found.health is None
-    assert found.unread["health"]
+    assert collected.health is None
+    assert collected.unread["health"]
 
 
 def test_only_the_requested_fields_are_collected() -> None:
@@ -246,20 +246,20 @@ def test_only_the_requested_fields_are_collected() -> None:
 
 def test_one_server_that_hangs_does_not_hide_why_the_other_failed() -> None:
     with serving(silent) as port:
-        found = read_state(deployment(instance(port), instance(free_port(), "node2")), timeout_s=1.0)
-    assert found.servers is not None
-    errors = {s.name: s.error or "" for s in found.servers}
+        collected = read_state(deployment(instance(port), instance(free_port(), "node2")), timeout_s=1.0)
+    assert collected.servers is not None
+    errors = {s.name: s.error or "" for s in collected.servers}
     assert "no response within" in errors["node1"]
     assert "connection refused" in errors["node2"]
-    assert set(found.unread) >= {"servers/node1", "servers/node2", "health", "shards"}
+    assert set(collected.unread) >= {"servers/node1", "servers/node2", "health", "shards"}
 
 
 def test_an_unavailable_secret_is_reported_as_the_nodes_error() -> None:
     bad = instance(9200, user="bdops", password=SecretRef(file="/nowhere/password"))
-    found = read_state(deployment(bad), timeout_s=1.0)
-    assert found.servers is not None
-    assert found.servers[0].error
-    assert found.servers[0].error_kind == "unknown"
+    collected = read_state(deployment(bad), timeout_s=1.0)
+    assert collected.servers is not None
+    assert collected.servers[0].error
+    assert collected.servers[0].error_kind == "unknown"
 
 
 def unassigned(index: str, number: int, *, primary: bool = False, reason: str = "NODE_LEFT") -> Shard:
@@ -316,5 +316,5 @@ BLOCK = "blocked by: [FORBIDDEN/6/cluster read-only (api)];"
 @pytest.mark.parametrize("reported", [{"type": "cluster_block_exception", "reason": BLOCK}, f"Exception[{BLOCK}]"])
 def test_a_block_is_not_taken_for_a_missing_login(reported: object) -> None:
     with serving(http(json.dumps({"error": reported}), "403 Forbidden")) as port:
-        found = error(OperationFailed, port, timeout_s=30)
-    assert (found.code, "cluster.blocks.read_only" in (found.hint or "")) == ("ES_BLOCKED", True)
+        failure = error(OperationFailed, port, timeout_s=30)
+    assert (failure.code, "cluster.blocks.read_only" in (failure.hint or "")) == ("ES_BLOCKED", True)

@@ -121,11 +121,11 @@ def test_the_master_returns_the_state_when_it_is_the_only_node(cluster: Cluster)
 
 
 def test_polls_fetch_the_state_only_when_it_has_changed(cluster: Cluster) -> None:
-    with closing(EsDriver(cluster.deployment)) as actor:
-        assert [index_names(actor.read(timeout_s=60)) for _ in range(3)] == [["logs-7"]] * 3
+    with closing(EsDriver(cluster.deployment)) as driver:
+        assert [index_names(driver.read(timeout_s=60)) for _ in range(3)] == [["logs-7"]] * 3
         cluster.version = 8
-        assert index_names(actor.read(timeout_s=60)) == ["logs-8"]
-        assert actor.entry().name == "follower"
+        assert index_names(driver.read(timeout_s=60)) == ["logs-8"]
+        assert driver.entry().name == "follower"
     assert cluster.sent(STATE_PATH) == [("follower", True)] * 2
 
 

@@ -14,12 +14,12 @@ ANSWERS = json.loads((Path(__file__).parents[1] / "answers" / "corrupted_replica
 
 
 def test_node_ids_are_replaced_by_names() -> None:
-    found = parse.cluster_state(ANSWERS["cluster_state"])
+    collected = parse.cluster_state(ANSWERS["cluster_state"])
     names = {"node1", "node2", "node3"}
-    assert {m.name for m in found.members} == names
-    assert found.master in names
-    assert set(found.coordination.voting) == names
-    assert {s.node for s in found.shards if s.node} <= names
+    assert {m.name for m in collected.members} == names
+    assert collected.master in names
+    assert set(collected.coordination.voting) == names
+    assert {s.node for s in collected.shards if s.node} <= names
 
 
 def test_a_failed_copy_has_its_node_attempts_and_the_root_of_its_error_in_one_line() -> None:
@@ -46,10 +46,10 @@ def test_a_failure_without_a_cause_loses_its_prefix() -> None:
 
 
 def test_an_explanation_keeps_the_rules_that_say_no_and_leaves_the_stack_traces() -> None:
-    found = parse.explanation(ANSWERS["explanation"])
-    assert (found.index, found.primary, found.can_allocate) == ("fault-corrupted", False, "no")
-    assert {d.node for d in found.decisions if d.decider == "max_retry"} == {"node1", "node2", "node3"}
-    assert all("\n" not in d.explanation and "org.apache" not in d.explanation for d in found.decisions)
+    result = parse.explanation(ANSWERS["explanation"])
+    assert (result.index, result.primary, result.can_allocate) == ("fault-corrupted", False, "no")
+    assert {d.node for d in result.decisions if d.decider == "max_retry"} == {"node1", "node2", "node3"}
+    assert all("\n" not in d.explanation and "org.apache" not in d.explanation for d in result.decisions)
 
 
 def test_the_tier_preference_that_every_index_has_is_no_allocation_filter() -> None:
@@ -68,10 +68,10 @@ def body(**indices: Any) -> dict[str, Any]:
 
 
 def test_without_a_master_its_name_is_empty_and_a_voter_that_is_gone_keeps_its_id() -> None:
-    found = parse.cluster_state(body())
-    assert found.master == ""
-    assert found.coordination.voting == ("gone", "node1")
-    assert found.cluster_blocks == ("state not recovered",)
+    collected = parse.cluster_state(body())
+    assert collected.master == ""
+    assert collected.coordination.voting == ("gone", "node1")
+    assert collected.cluster_blocks == ("state not recovered",)
 
 
 def test_a_relocating_copy_is_on_its_old_node_and_names_the_new_one() -> None:
@@ -92,16 +92,16 @@ def test_blocks_of_an_index_count_only_while_they_are_true() -> None:
 def test_the_collectors_own_request_is_not_a_pending_task() -> None:
     own = {"source": "cluster_health (wait_for_events [LANGUID])", "priority": "LANGUID", "time_in_queue_millis": 3}
     other = {"source": "create-index [a]", "priority": "URGENT", "time_in_queue_millis": 70}
-    found = parse.pending_tasks({"tasks": [own, other]})
-    assert found.count == 1
-    assert found.oldest[0].source == "create-index [a]"
+    result = parse.pending_tasks({"tasks": [own, other]})
+    assert result.count == 1
+    assert result.oldest[0].source == "create-index [a]"
 
 
 def test_a_snapshot_without_an_end_is_still_running() -> None:
-    found = parse.snapshot(
+    result = parse.snapshot(
         {"snapshot": "a", "state": "IN_PROGRESS", "start_time_in_millis": 0, "end_time_in_millis": 0}
     )
-    assert found.ended_at is None
+    assert result.ended_at is None
 
 
 @pytest.mark.parametrize("broken", [{}, {"status": "green"}, {"status": None}])
@@ -132,9 +132,9 @@ def test_a_running_snapshot_names_the_shards_that_each_node_still_has_to_write()
         "routing_table": {"indices": {"orders": {"shards": {"2": [primary]}}}},
         "snapshots": {"snapshots": [entry]},
     }
-    (found,) = parse.cluster_state(answer).running_snapshots
-    assert (found.repository, found.name) == ("s3", "nightly")
-    assert found.writing == {"node1": ("orders[0]",), "node2": ("orders[2]",)}
+    (collected,) = parse.cluster_state(answer).running_snapshots
+    assert (collected.repository, collected.name) == ("s3", "nightly")
+    assert collected.writing == {"node1": ("orders[0]",), "node2": ("orders[2]",)}
     assert parse.cluster_state(body()).running_snapshots == ()
 
 
@@ -148,20 +148,20 @@ def test_an_index_has_its_required_write_copies_and_snapshot_backing() -> None:
 
 
 @pytest.mark.parametrize(
-    ("details", "told"),
+    ("details", "reported"),
     [
         ('{"type": "null_pointer_exception", "reason": null}', "null_pointer_exception"),
         ('{"type": "", "reason": ""}', "no reason given"),
         (None, "no reason given"),
     ],
 )
-def test_a_schedule_that_failed_without_a_reason_hides_nothing_else(details: str | None, told: str) -> None:
+def test_a_schedule_that_failed_without_a_reason_hides_nothing_else(details: str | None, reported: str) -> None:
     answer = body()
     answer["metadata"]["snapshot_lifecycle"] = {"policies": {"n": {"last_failure": {"time": 1, "details": details}}}}
-    assert parse.cluster_state(answer).lifecycle.schedules[0].error == told
+    assert parse.cluster_state(answer).lifecycle.schedules[0].error == reported
 
 
 def test_a_snapshot_with_failures_without_a_reason_is_parsed() -> None:
     failures = [{"index": "orders", "shard_id": 0, "reason": ""}]
-    found = parse.snapshot({"snapshot": "n", "state": "PARTIAL", "start_time_in_millis": 1, "failures": failures})
-    assert found.in_part == ("orders",)
+    result = parse.snapshot({"snapshot": "n", "state": "PARTIAL", "start_time_in_millis": 1, "failures": failures})
+    assert result.in_part == ("orders",)

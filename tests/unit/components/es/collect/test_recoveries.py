@@ -18,10 +18,10 @@ OLD = Recovery(index="logs", shard=0, node="node1", stage="INDEX", running_s=LON
     [({}, 3), ({"copied_bytes": 6}, None), ({"operations": 1}, None), ({"stage": "TRANSLOG"}, None)],
 )
 def test_an_old_recovery_is_stalled_if_only_its_time_changes(changes: dict[str, Any], still_s: float | None) -> None:
-    (found,) = mark_stalled([OLD], [replace(OLD, running_s=LONG_S + 3, **changes)])
-    assert found.still_s == still_s
+    (recovery,) = mark_stalled([OLD], [replace(OLD, running_s=LONG_S + 3, **changes)])
+    assert recovery.still_s == still_s
 
 
 def test_a_recent_recovery_is_not_stalled() -> None:
-    (found,) = mark_stalled([replace(OLD, running_s=1)], [replace(OLD, running_s=4)])
-    assert found.still_s is None
+    (recovery,) = mark_stalled([replace(OLD, running_s=1)], [replace(OLD, running_s=4)])
+    assert recovery.still_s is None

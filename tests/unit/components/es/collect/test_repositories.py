@@ -18,8 +18,8 @@ def read(answer: Callable[[str, Any], Any]) -> Repository:
     def ask(path: str, params: Any, parser: Callable[[Any], Any]) -> Any:
         return parser({"s3": {"type": "s3", "settings": {}}} if path == "_snapshot" else answer(path, params))
 
-    (found,) = RepositoryReader(ask, tuple, lambda: 5.0).read()
-    return found
+    (repository,) = RepositoryReader(ask, tuple, lambda: 5.0).read()
+    return repository
 
 
 def test_a_new_repository_has_no_damaged_snapshot() -> None:
@@ -30,8 +30,8 @@ def test_a_new_repository_has_no_damaged_snapshot() -> None:
             raise StateUnknown(f"GET /{path} failed: [s3:{path.rpartition('/')[2]}] is missing (HTTP 404)")
         return {"snapshots": []}
 
-    found = read(answer)
-    assert (found.error, found.damaged, found.complete) == (None, None, True)
+    repository = read(answer)
+    assert (repository.error, repository.damaged, repository.complete) == (None, None, True)
 
 
 def test_snapshots_read_before_the_deadline_are_kept() -> None:
@@ -45,5 +45,5 @@ def test_snapshots_read_before_the_deadline_are_kept() -> None:
             raise Unreachable("no answer within 5 s")
         return {"snapshots": []} if PROVED in path else {"snapshots": page, "next": "x"}
 
-    found = read(answer)
-    assert (found.error, [s.name for s in found.snapshots]) == (None, ["n2"])
+    repository = read(answer)
+    assert (repository.error, [s.name for s in repository.snapshots]) == (None, ["n2"])

@@ -15,10 +15,10 @@ def snapshot(day: int, *indices: str, state: str = "SUCCESS") -> Snapshot:
 
 
 def test_snapshots_are_read_back_to_the_newest_good_one_of_each_index() -> None:
-    found = [snapshot(9, "orders"), snapshot(8, "orders", "logs", state="PARTIAL")]
-    assert is_coverage_settled(found, [ORDERS])
-    assert not is_coverage_settled(found, [ORDERS, LOGS])
-    assert is_coverage_settled([*found, snapshot(7, "logs")], [ORDERS, LOGS])
+    snapshots = [snapshot(9, "orders"), snapshot(8, "orders", "logs", state="PARTIAL")]
+    assert is_coverage_settled(snapshots, [ORDERS])
+    assert not is_coverage_settled(snapshots, [ORDERS, LOGS])
+    assert is_coverage_settled([*snapshots, snapshot(7, "logs")], [ORDERS, LOGS])
     assert not is_coverage_settled([snapshot(8, state="FAILED")], [])
 
 
@@ -28,11 +28,11 @@ def test_a_new_index_is_not_searched_for_in_older_snapshots() -> None:
 
 
 def test_the_newest_snapshot_of_any_repository_counts_and_no_index_list_means_all() -> None:
-    told = Repository(name="a", snapshots=(snapshot(9, "orders"), snapshot(5, "orders", "logs")))
+    listed = Repository(name="a", snapshots=(snapshot(9, "orders"), snapshot(5, "orders", "logs")))
     silent = Repository(
         name="b", snapshots=(Snapshot(name="x", state="SUCCESS", started_at=datetime(2026, 11, 7, tzinfo=UTC)),)
     )
-    held = newest_by_index([told, silent], [ORDERS, LOGS])
+    held = newest_by_index([listed, silent], [ORDERS, LOGS])
     assert {i: (r.name, s.name) for i, (r, s) in held.items()} == {"orders": ("a", "s9"), "logs": ("b", "x")}
 
 

@@ -38,8 +38,8 @@ def test_each_stale_setting_has_its_level_and_whether_removal_is_safe() -> None:
         ],
         coordination=Coordination(voting=("node1", "node2"), exclusions=("node3",)),
     )
-    found = {(x.object, x.key): (x.value, x.fixable) for x in stale_settings(state)}
-    assert found == {
+    stale = {(x.object, x.key): (x.value, x.fixable) for x in stale_settings(state)}
+    assert stale == {
         ("cluster", f"transient/{ENABLE}"): ("none", True),
         ("cluster", f"persistent/{ENABLE}"): ("primaries", True),
         ("cluster", "defaults/cluster.routing.rebalance.enable"): ("none", False),

@@ -41,10 +41,10 @@ def test_a_disk_that_gets_fuller_never_goes_back_below_a_watermark(total, percen
 @given(shares=st.tuples(percents, percents, percents).map(sorted), total=sizes, free=st.data())
 def test_the_worst_watermark_passed_is_the_one_reported(shares, total, free) -> None:
     low, high, flood = shares
-    found = parse_watermarks(marks(f"{low}%", f"{high}%", f"{flood}%"))
+    watermarks = parse_watermarks(marks(f"{low}%", f"{high}%", f"{flood}%"))
     disk = Disk(path="/d", total_bytes=total, available_bytes=free.draw(st.integers(0, total)))
-    level = found.exceeded(disk)
-    passed = [name for name in LEVELS if getattr(found, name).is_exceeded_by(disk)]
+    level = watermarks.exceeded(disk)
+    passed = [name for name in LEVELS if getattr(watermarks, name).is_exceeded_by(disk)]
     assert level == (passed[0] if passed else None)
     # Being over a higher watermark means being over all lower ones.
     assert passed == list(LEVELS[LEVELS.index(passed[0]) :] if passed else [])
@@ -65,16 +65,16 @@ def test_an_invalid_size_is_refused(text: str) -> None:
 
 
 def test_a_ratio_is_a_used_share_and_bytes_are_free_space() -> None:
-    found = parse_watermarks(marks("0.85", "90%", "5gb"))
-    assert found.low.used_percent == 85
-    assert found.high.free_needed_bytes(1000 * GIB) == 100 * GIB
-    assert found.flood_stage.free_needed_bytes(1000 * GIB) == 5 * GIB
+    watermarks = parse_watermarks(marks("0.85", "90%", "5gb"))
+    assert watermarks.low.used_percent == 85
+    assert watermarks.high.free_needed_bytes(1000 * GIB) == 100 * GIB
+    assert watermarks.flood_stage.free_needed_bytes(1000 * GIB) == 5 * GIB
 
 
 def test_a_headroom_of_minus_one_is_none() -> None:
-    found = parse_watermarks(marks("85%", "90%", "95%", low__max_headroom="-1", high__max_headroom="20GB"))
-    assert found.low.free_needed_bytes(1000 * GIB) == 150 * GIB
-    assert found.high.free_needed_bytes(1000 * GIB) == 20 * GIB
+    watermarks = parse_watermarks(marks("85%", "90%", "95%", low__max_headroom="-1", high__max_headroom="20GB"))
+    assert watermarks.low.free_needed_bytes(1000 * GIB) == 150 * GIB
+    assert watermarks.high.free_needed_bytes(1000 * GIB) == 20 * GIB
 
 
 def test_a_disk_with_exactly_the_free_space_asked_for_is_not_over_the_watermark() -> None:

@@ -20,8 +20,8 @@ def test_the_arguments_are_those_of_the_launcher() -> None:
 
 
 def test_lengths_over_127_take_two_bytes() -> None:
-    found = server_args({"k": "x" * 200}, Path("/c"), Path("/l"))
-    assert b"\x01\x01k\x00\xc8\x01" + b"x" * 200 in found
+    result = server_args({"k": "x" * 200}, Path("/c"), Path("/l"))
+    assert b"\x01\x01k\x00\xc8\x01" + b"x" * 200 in result
 
 
 def test_every_fault_names_the_checks_that_detect_it() -> None:

@@ -245,9 +245,9 @@ CASES: dict[str, tuple[EsState, Sequence[str], set[str], str]] = {
 @pytest.mark.parametrize("case", CASES)
 def test_a_drain_that_cannot_finish_is_refused_with_the_rule(case: str) -> None:
     state, nodes, rules, words = CASES[case]
-    found = drain_obstacles(state, nodes)
-    assert {r.rule for r in found} == rules
-    assert words in " ".join(r.harm for r in found)
+    reasons = drain_obstacles(state, nodes)
+    assert {r.rule for r in reasons} == rules
+    assert words in " ".join(r.harm for r in reasons)
 
 
 def test_every_rule_of_a_drain_is_shown_by_a_case() -> None:
@@ -268,9 +268,9 @@ def test_an_exclusion_is_added_to_the_existing_ones(before: str | None, nodes: l
 
 
 def test_exclusions_added_by_others_are_kept() -> None:
-    loan = Override(component="es", object="cluster", key="persistent/x", previous="a", value="a,b")
-    assert restored("a,b,c", loan) == "a,c"
-    assert restored(None, loan) is None
+    override = Override(component="es", object="cluster", key="persistent/x", previous="a", value="a,b")
+    assert restored("a,b,c", override) == "a,c"
+    assert restored(None, override) is None
     assert remove_names("b", ["b"]) is None
 
 
@@ -283,21 +283,21 @@ BACK = cluster(shards=copies("logs", 0, [None]))
 """The node has joined again, and the master has not yet asked it for its copies."""
 
 
-def carried_out(monkeypatch: pytest.MonkeyPatch, act: str, readings: Sequence[EsState]) -> tuple[int, list[str]]:
+def carried_out(monkeypatch: pytest.MonkeyPatch, action: str, readings: Sequence[EsState]) -> tuple[int, list[str]]:
     """How many of the readings it took, the last one for ever, and what was said."""
     monkeypatch.setattr(exclusion, "STALLED_S", 0.0)
     taken = 0
-    said: list[str] = []
+    messages: list[str] = []
 
     def read() -> EsState:
         nonlocal taken
         taken += 1
         return readings[min(taken, len(readings)) - 1]
 
-    step = Step(id="1", component="es", name="x", acts=(act,), args=as_json(Excluded(nodes=("node1",))))
+    step = Step(id="1", component="es", name="x", acts=(action,), args=as_json(Excluded(nodes=("node1",))))
     drainer = Drainer(read, lambda: readings[-1], lambda *change: None, lambda indices: {}, lambda s: f"{s.name}: no")
-    drainer.act(act).perform(step, context(said))
-    return taken, said
+    drainer.action(action).perform(step, context(messages))
+    return taken, messages
 
 
 def test_a_node_that_leaves_the_cluster_during_its_drain_is_not_empty(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -315,22 +315,22 @@ def test_a_shard_that_a_snapshot_holds_is_waited_for(monkeypatch: pytest.MonkeyP
     assert carried_out(monkeypatch, "drain", [FULL, *[writing] * 5, EMPTY])[0] == 7
 
 
-def test_a_stalled_drain_without_a_blocking_rule_says_how_to_retry(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_stalled_drain_without_a_blocking_rule_reports_how_to_retry(monkeypatch: pytest.MonkeyPatch) -> None:
     excluded = replace(FULL, settings=ClusterSettings(defaults=WATERMARKS, persistent={EXCLUDE: "node1"}))
     with pytest.raises(OperationFailed, match=r"logs\[0\] primary: no") as stopped:
         carried_out(monkeypatch, "drain", [FULL, excluded])
     assert "es reroute retry-failed" in (stopped.value.hint or "")
 
 
-def test_a_drain_whose_exclusion_is_gone_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_drain_whose_exclusion_is_gone_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(OperationFailed, match="no longer excludes node1"):
         carried_out(monkeypatch, "drain", [FULL])
 
 
-def test_undrain_says_what_still_keeps_shards_off(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_undrain_reports_what_still_keeps_shards_off(monkeypatch: pytest.MonkeyPatch) -> None:
     other = ClusterSettings(defaults=WATERMARKS, persistent={EXCLUDE: "node1*"})
-    (said,) = carried_out(monkeypatch, "undrain", [replace(EMPTY, settings=other)])[1]
-    assert "still keeps shards off node1" in said
+    (output,) = carried_out(monkeypatch, "undrain", [replace(EMPTY, settings=other)])[1]
+    assert "still keeps shards off node1" in output
 
 
 # A drain that ends with a stop
@@ -349,9 +349,9 @@ def test_the_plan_reports_only_stop_risks_that_the_drain_does_not_remove() -> No
 
 def test_all_are_drained_before_the_first_stops_and_the_elected_master_is_last() -> None:
     state = cluster([f"node{n}" for n in range(1, 6)], WITHOUT_REPLICA)
-    found = stop.targets(state, [instance("node1"), instance("node2")])
-    assert [t.instance for t in sorted(found, key=lambda t: t.rank)] == [None, instance("node2"), instance("node1")]
-    steps = [Step(id="1", component="es", name=t.name, acts=t.acts, args=t.args) for t in found]
+    targets = stop.targets(state, [instance("node1"), instance("node2")])
+    assert [t.instance for t in sorted(targets, key=lambda t: t.rank)] == [None, instance("node2"), instance("node1")]
+    steps = [Step(id="1", component="es", name=t.name, acts=t.acts, args=t.args) for t in targets]
     assert exclusion.undo_targets(state, steps) == ()
 
 
@@ -365,7 +365,7 @@ def test_all_are_drained_before_the_first_stops_and_the_elected_master_is_last()
         (cluster(settings=ClusterSettings(persistent={EXCLUDE: "node1"})), "stays so until `bdops es undrain node1`"),
     ],
 )
-def test_the_plan_says_what_becomes_of_vote_and_exclusion(state: EsState, words: str) -> None:
+def test_the_plan_reports_what_becomes_of_vote_and_exclusion(state: EsState, words: str) -> None:
     assert words in stop.targets(state, [instance("node1")])[-1].note
 
 
@@ -394,8 +394,8 @@ def test_a_closed_index_whose_copies_will_move_does_not_forbid_the_stop_after_a_
     ],
 )
 def test_an_excluded_node_waits_for_a_primary_that_is_starting(shard: list[Shard], verdict: str) -> None:
-    found = evaluate(gate_facts(cluster(shards=shard, settings=NODE1_EXCLUDED)), [instance("node1")]).reasons
-    assert {r.rule: r.verdict.value for r in found} == {"ES_RED": verdict, "ES_DRAIN_LOST": verdict}
+    result = evaluate(gate_facts(cluster(shards=shard, settings=NODE1_EXCLUDED)), [instance("node1")]).reasons
+    assert {r.rule: r.verdict.value for r in result} == {"ES_RED": verdict, "ES_DRAIN_LOST": verdict}
 
 
 def test_an_undo_leaves_an_exclusion_that_was_there_before() -> None:
@@ -404,9 +404,9 @@ def test_an_undo_leaves_an_exclusion_that_was_there_before() -> None:
     back, left = exclusion.undo_targets(state, [drain])
     assert (back.args["nodes"], left.name, left.acts) == (["node2"], "node1", ())
     ended = cluster(settings=ClusterSettings(persistent={exclusion.EXCLUDE: "node2"}))
-    assert [one.acts for one in exclusion.undo_targets(ended, [drain])] == [(exclusion.UNDRAIN,)]
+    assert [undo.acts for undo in exclusion.undo_targets(ended, [drain])] == [(exclusion.UNDRAIN,)]
     blind: Any = exclusion.target(cluster(settings=None), ["node1"], exclusion.DRAIN)
-    assert [one.acts for one in exclusion.undo_targets(state, [blind])] == [()]
+    assert [undo.acts for undo in exclusion.undo_targets(state, [blind])] == [()]
 
 
 def test_a_drain_times_out_when_no_master_responds(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -198,7 +198,9 @@ def test_the_previous_value_is_recorded_before_allocation_is_changed(server: Ser
     def borrow(object: str, key: str, *, previous: str | None, value: str | None) -> None:
         noted.append((object, key, previous, value, list(server.sent)))
 
-    context: Any = SimpleNamespace(say=CONTEXT.say, record_override=borrow, override=lambda *loan: None, timeout_s=5.0)
+    context: Any = SimpleNamespace(
+        say=CONTEXT.say, record_override=borrow, override=lambda *override: None, timeout_s=5.0
+    )
     acting.act(step(), ALLOCATION_PRIMARIES).perform(replace(step(), instance="prod/es/node1"), context)
     assert noted == [("cluster", f"persistent/{ENABLE}", None, "primaries", [])]
     assert [body for *_, body in server.sent] == [{"persistent": {ENABLE: "primaries"}}]
@@ -233,11 +235,13 @@ POLICIES = ["index.lifecycle.name", "index.*.index_state_management.policy_id"]
 NOTHING_TO_SAVE: Any = SimpleNamespace(save_closed=lambda primaries, context: None)
 SNAPSHOTS: dict[str, tuple[Callable[[Node], object], list[Sent]]] = {
     "a repository is registered": (
-        lambda n: registration.act(lambda: n, registration.REGISTER).perform(step(wanted=WANTED, before=None), CONTEXT),
+        lambda n: registration.action(lambda: n, registration.REGISTER).perform(
+            step(wanted=WANTED, before=None), CONTEXT
+        ),
         [("PUT", REPOSITORY, {"verify": "false"}, WANTED), ("POST", f"{REPOSITORY}/_verify", {}, None)],
     ),
     "a repository is cleaned up": (
-        lambda n: registration.act(lambda: n, registration.CLEAN_UP_REPOSITORY).perform(step(), CONTEXT),
+        lambda n: registration.action(lambda: n, registration.CLEAN_UP_REPOSITORY).perform(step(), CONTEXT),
         [("POST", f"{REPOSITORY}/_cleanup", {}, None)],
     ),
     "a restore beside what lives": (
@@ -349,7 +353,7 @@ def test_the_job_marker_requests(server: Server, node: Node) -> None:
 
 def test_deleting_a_missing_object_succeeds_and_a_refusal_is_reported(server: Server, node: Node) -> None:
     server.refuse = "_snapshot"
-    vault = EsRepository("s 3", lambda: node)
-    vault._delete_one("n1")
+    repository = EsRepository("s 3", lambda: node)
+    repository._delete_one("n1")
     with pytest.raises(OperationFailed, match=r"POST /_snapshot/s%203/_verify failed: no \(HTTP 404\)"):
-        vault.verify()
+        repository.verify()

@@ -81,12 +81,12 @@ def whys(state: EsState) -> dict[str, str]:
 
 
 def test_a_full_disk_with_few_shards_is_explained_by_them() -> None:
-    found = whys(sized(cluster(NODES, BALANCED), {"small": 1, "large": 200, "middle": 20}))
-    assert found["node2"] == "4 fewer shards make up for it"
-    assert found["node1"] == "5 more shards make up for it"
+    causes = whys(sized(cluster(NODES, BALANCED), {"small": 1, "large": 200, "middle": 20}))
+    assert causes["node2"] == "4 fewer shards make up for it"
+    assert causes["node1"] == "5 more shards make up for it"
 
 
-def test_a_version_that_does_not_count_bytes_says_so() -> None:
+def test_a_version_that_does_not_count_bytes_is_reported() -> None:
     before_8 = {name: value for name, value in DEFAULTS.items() if "disk_usage" not in name}
     state = sized(cluster(NODES, BALANCED), {"small": 1, "large": 200, "middle": 20}, before_8)
     assert whys(state)["node2"] == "this version ignores shard sizes"
@@ -97,8 +97,8 @@ def test_equal_bytes_on_unequal_disks_are_explained_by_disk_size() -> None:
     servers = list(state.servers or ())
     (disk,) = servers[0].disks or ()
     servers[0] = replace(servers[0], disks=(replace(disk, total_bytes=2 * disk.total_bytes),))
-    found = whys(replace(state, servers=tuple(servers)))
-    assert found["node1"] == "bytes are balanced regardless of disk size"
+    causes = whys(replace(state, servers=tuple(servers)))
+    assert causes["node1"] == "bytes are balanced regardless of disk size"
 
 
 def test_an_unreported_shard_size_is_not_zero() -> None:
@@ -110,8 +110,8 @@ def test_an_unreported_shard_size_is_not_zero() -> None:
 
 def test_a_disk_of_unknown_size_is_not_as_large_as_the_others() -> None:
     state = sized(cluster(NODES, ONE_EACH), {"a": 1, "b": 1, "c": 1})
-    one, *others = state.servers or ()
+    first, *others = state.servers or ()
     with pytest.raises(StateUnknown, match=r"disk size of node1"):
-        build_pools(replace(state, servers=(replace(one, disks=()), *others)))
+        build_pools(replace(state, servers=(replace(first, disks=()), *others)))
     # Some file systems tell no size: then all nodes get the same.
     assert build_pools(replace(state, servers=tuple(replace(s, disks=()) for s in state.servers or ())))

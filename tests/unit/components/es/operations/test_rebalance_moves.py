@@ -95,8 +95,8 @@ def test_the_gate_of_a_batch(case: str) -> None:
 def test_only_a_growing_node_needs_room_for_all_incoming_shards() -> None:
     # 1,000 bytes, 900 of them free, 150 to be kept free.
     large = replace(MOVED, size_bytes=751)
-    found = move_obstacles(cluster(shards=WAITING), [large], [large])
-    assert [(reason.rule, reason.objects) for reason in found] == [("ES_MOVE_WATERMARK", ("node3",))]
+    reasons = move_obstacles(cluster(shards=WAITING), [large], [large])
+    assert [(reason.rule, reason.objects) for reason in reasons] == [("ES_MOVE_WATERMARK", ("node3",))]
     back = ShardMove(index="large", shard=0, source="node3", target="node1", size_bytes=751)
     shards = [*WAITING, *copies("large", 0, ["node3"])]
     assert move_obstacles(cluster(shards=shards), [large, back], [large, back]) == ()
@@ -144,41 +144,41 @@ class Cluster:
         self.begun += [move for move in moves if move not in self.refuses]
         return {move: self.refuses[move] for move in moves if move in self.refuses}
 
-    def carry_out(self, act: str, arguments: Any) -> None:
+    def carry_out(self, action: str, arguments: Any) -> None:
         change = lambda level, name, value, timeout_s: self.changes.append((name, value))  # noqa: E731
-        step = Step(id="1", component="es", name="x", acts=(act,), args=as_json(arguments))
+        step = Step(id="1", component="es", name="x", acts=(action,), args=as_json(arguments))
         mover = Mover(self.read, self.begin, self.cancelled.extend, change, lambda indices: {})
-        mover.act(act).perform(step, context(self.said))
+        mover.action(action).perform(step, context(self.said))
 
 
 def test_the_balancer_is_off_before_the_first_shard_moves() -> None:
-    found = Cluster(cluster(), *[cluster(shards=shards) for shards in (WAITING, MOVING, DONE)])
-    found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
-    assert found.changes == [("cluster.routing.rebalance.enable", "none")]
-    assert found.begun == [MOVED]
+    fake = Cluster(cluster(), *[cluster(shards=shards) for shards in (WAITING, MOVING, DONE)])
+    fake.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
+    assert fake.changes == [("cluster.routing.rebalance.enable", "none")]
+    assert fake.begun == [MOVED]
 
 
 def test_no_more_shards_begin_than_there_are_slots() -> None:
     both = (MOVED, replace(MOVED, index="more", source="node2"))
     waiting = [*WAITING, *copies("more", 0, ["node2"])]
     ended = [*DONE, *copies("more", 0, ["node3"])]
-    found = Cluster(cluster(), cluster(shards=waiting), cluster(shards=ended))
-    found.carry_out(MOVE, Batch(moves=both, slots=1))
-    assert found.begun == [MOVED]
+    fake = Cluster(cluster(), cluster(shards=waiting), cluster(shards=ended))
+    fake.carry_out(MOVE, Batch(moves=both, slots=1))
+    assert fake.begun == [MOVED]
 
 
 def test_a_shard_does_not_move_until_its_snapshot_ends() -> None:
     held = cluster(shards=WAITING, running_snapshots=(snapshot_of("logs[0]", "node1"),))
-    found = Cluster(cluster(), held, held, cluster(shards=DONE))
-    found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
-    assert not found.begun
+    fake = Cluster(cluster(), held, held, cluster(shards=DONE))
+    fake.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
+    assert not fake.begun
 
 
 def test_a_persistent_refusal_fails_the_step_with_the_rule(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
-    found = Cluster(cluster(shards=WAITING), refuses={MOVED: "filter: no"})
+    fake = Cluster(cluster(shards=WAITING), refuses={MOVED: "filter: no"})
     with pytest.raises(OperationFailed, match=r"logs\[0\] to node3: filter: no"):
-        found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
+        fake.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
 
 
 def test_a_missing_node_does_not_block_moves_between_other_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -186,19 +186,19 @@ def test_a_missing_node_does_not_block_moves_between_other_nodes(monkeypatch: py
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
     lost = replace(MOVED, index="more", source="node2", target="node9")
     more = copies("more", 0, ["node2"])
-    found = Cluster(cluster(), cluster(shards=[*WAITING, *more]), cluster(shards=[*DONE, *more]))
+    fake = Cluster(cluster(), cluster(shards=[*WAITING, *more]), cluster(shards=[*DONE, *more]))
     with pytest.raises(OperationFailed, match="node9 is not in the cluster"):
-        found.carry_out(MOVE, Batch(moves=(lost, MOVED), slots=2))
-    assert found.begun == [MOVED]
+        fake.carry_out(MOVE, Batch(moves=(lost, MOVED), slots=2))
+    assert fake.begun == [MOVED]
 
 
 @pytest.mark.parametrize(("now", "changed"), [(None, True), ("2", True), ("7", False)])
 def test_a_threshold_that_somebody_else_has_set_meanwhile_stays(now: str | None, changed: bool) -> None:
     set_now = {THRESHOLD: now} if now else {}
-    found = Cluster(cluster(settings=ClusterSettings(defaults=WATERMARKS, persistent=set_now)))
-    found.carry_out(SET_THRESHOLD, Threshold(value="2", previous=None))
-    assert found.changes == ([(THRESHOLD, "2")] if changed else [])
-    assert bool(found.said) is not changed
+    fake = Cluster(cluster(settings=ClusterSettings(defaults=WATERMARKS, persistent=set_now)))
+    fake.carry_out(SET_THRESHOLD, Threshold(value="2", previous=None))
+    assert fake.changes == ([(THRESHOLD, "2")] if changed else [])
+    assert bool(fake.said) is not changed
 
 
 def test_a_plan_that_elasticsearch_would_undo_is_refused_unless_the_threshold_is_high_enough() -> None:
@@ -212,18 +212,18 @@ def test_a_plan_that_elasticsearch_would_undo_is_refused_unless_the_threshold_is
 
 def test_a_copy_lost_with_its_node_is_not_treated_as_deleted(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
-    found = Cluster(cluster(["node2", "node3"], copies("logs", 0, ["node2", None])))
+    fake = Cluster(cluster(["node2", "node3"], copies("logs", 0, ["node2", None])))
     with pytest.raises(OperationFailed, match="node1 is not in the cluster"):
-        found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
-    assert not found.begun
+        fake.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
+    assert not fake.begun
 
 
 def test_a_shard_does_not_move_while_a_copy_of_it_is_being_built(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(execute, "STALLED_S", 0.0)
     building = cluster(shards=[WAITING[0], replace(WAITING[1], state="INITIALIZING")])
-    found = Cluster(cluster(), building, building, building, cluster(shards=DONE))
-    found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
-    assert not found.begun
+    fake = Cluster(cluster(), building, building, building, cluster(shards=DONE))
+    fake.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
+    assert not fake.begun
 
 
 def test_transferred_bytes_count_when_the_next_response_is_missing() -> None:
@@ -258,6 +258,6 @@ def test_a_primary_that_failed_is_not_taken_for_deleted() -> None:
 def test_moves_time_out_when_no_master_responds(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(progress_timeout, "PROGRESS_TIMEOUT_S", 0.0)
     blind = replace(cluster(), shards=None, unread={"shards": "no master"})
-    found = Cluster(cluster(), *[blind] * 5, cluster(shards=DONE))
+    fake = Cluster(cluster(), *[blind] * 5, cluster(shards=DONE))
     with pytest.raises(StateUnknown, match="no master"):
-        found.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))
+        fake.carry_out(MOVE, Batch(moves=(MOVED,), slots=1))

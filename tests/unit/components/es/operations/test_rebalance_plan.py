@@ -45,23 +45,23 @@ def counts(state: EsState) -> Counter[str | None]:
 
 def misplaced(state: EsState) -> list[str]:
     """The copies that Elasticsearch would not have let there."""
-    rules, found = Allocation(state), []
+    rules, names = Allocation(state), []
     for held in by_shard(state.shards or ()).values():
         for copy in held:
             rest = [other for other in held if other is not copy]
             if rules.answers(copy, rest, [copy.node or ""]).get(copy.node or "", "taken") is not None:
-                found.append(copy.name)
-    return found
+                names.append(copy.name)
+    return names
 
 
 @pytest.mark.parametrize("name", CLUSTERS)
 def test_disks_are_evened_out_and_nothing_is_left_for_a_second_plan(name: str) -> None:
     state = small(**CLUSTERS[name])
     plan = plan_rebalance(state, Goal())
-    ((_, found),) = plan.parts
-    assert found.imbalance(after=True, measure="bytes") <= 0.0501
-    least, held = found.solution.bound.moved_bytes, found.before["bytes"].sum()
-    assert least <= found.change.moved_bytes <= 1.1 * least + 0.005 * held
+    ((_, figures),) = plan.parts
+    assert figures.imbalance(after=True, measure="bytes") <= 0.0501
+    least, held = figures.solution.bound.moved_bytes, figures.before["bytes"].sum()
+    assert least <= figures.change.moved_bytes <= 1.1 * least + 0.005 * held
     done = after(state, plan.moves)
     assert max(counts(done).values()) - min(counts(done).values()) <= 3
     assert not misplaced(done)

@@ -66,8 +66,8 @@ CASES: dict[str, tuple[EsState, str, Stores, dict[str, bool]]] = {
 
 @pytest.mark.parametrize("case", CASES)
 def test_data_loss_is_refused_while_a_better_copy_may_exist(case: str) -> None:
-    state, act, found, acceptable = CASES[case]
-    reasons = plan.loss_obstacles(state, act, plan.lost_primary(state, "logs", 0), found)
+    state, action, stores, acceptable = CASES[case]
+    reasons = plan.loss_obstacles(state, action, plan.lost_primary(state, "logs", 0), stores)
     assert {reason.rule: reason.acceptable for reason in reasons} == acceptable
 
 
@@ -77,28 +77,28 @@ def test_an_assigned_primary_is_not_replaced() -> None:
 
 
 def test_a_copy_that_cannot_be_read_is_neither_good_nor_stale() -> None:
-    told = {
+    reported = {
         "a": {"in_sync": True, "store_exception": {"type": "corrupt_index_exception"}},
         "b": {"in_sync": False},
         "c": {"found": False},
         "d": {"in_sync": True},
     }
-    nodes = [{"node_name": name, "store": store} for name, store in told.items()]
-    found = plan.parse_stores({"can_allocate": "no", "node_allocation_decisions": nodes})
-    assert found == Stores(verdict="no", good=("d",), stale=("b",), damaged=("a",))
+    nodes = [{"node_name": name, "store": store} for name, store in reported.items()]
+    stores = plan.parse_stores({"can_allocate": "no", "node_allocation_decisions": nodes})
+    assert stores == Stores(verdict="no", good=("d",), stale=("b",), damaged=("a",))
 
 
 def test_the_plan_names_the_loss_and_what_a_snapshot_has() -> None:
-    found = Stores(verdict=NONE_VALID, stale=("node2", "node3"))
+    stores = Stores(verdict=NONE_VALID, stale=("node2", "node3"))
     assert "on node3 is deleted. It is unknown whether a snapshot has the index" in plan.describe_loss(
-        LOST, STALE, ORDER, found
+        LOST, STALE, ORDER, stores
     )
-    said = plan.describe_loss(replace(LOST, repositories=()), EMPTY, ORDER, found)
-    assert said.startswith("All documents of logs[0] (the whole index) are lost")
-    assert said.endswith("on node2, node3 is deleted. No snapshot has the index")
+    output = plan.describe_loss(replace(LOST, repositories=()), EMPTY, ORDER, stores)
+    assert output.startswith("All documents of logs[0] (the whole index) are lost")
+    assert output.endswith("on node2, node3 is deleted. No snapshot has the index")
     nightly = Snapshot(name="n1", state="SUCCESS", started_at=datetime(2026, 11, 24, tzinfo=UTC), indices=("logs",))
     kept = replace(LOST, repositories=(Repository(name="r", snapshots=(nightly,)),))
-    assert "snapshot restore n1 --repository r --index logs" in plan.describe_loss(kept, EMPTY, ORDER, found)
+    assert "snapshot restore n1 --repository r --index logs" in plan.describe_loss(kept, EMPTY, ORDER, stores)
 
 
 @pytest.mark.parametrize(
@@ -128,5 +128,5 @@ def test_a_retry_is_refused_where_other_rules_leave_no_node(second: str, refused
         Decision(node="node1", decider="same_shard", explanation="a copy is there"),
         Decision(node="node2", decider=second, explanation="no"),
     )
-    told = Explanation(index="logs", shard=0, primary=False, can_allocate="no", summary="", decisions=decisions)
-    assert bool(plan.retry_obstacles([told], ["node1", "node2"])) is refused
+    explanation = Explanation(index="logs", shard=0, primary=False, can_allocate="no", summary="", decisions=decisions)
+    assert bool(plan.retry_obstacles([explanation], ["node1", "node2"])) is refused

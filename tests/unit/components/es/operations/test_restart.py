@@ -76,9 +76,11 @@ def test_masters_are_put_last_again_when_another_is_elected() -> None:
 
 def test_allocation_is_left_alone_for_nodes_without_data() -> None:
     state = cluster(TIERS, roles=TIERS, master="m2")
-    acts = {t.name.rpartition("/")[2]: t.acts for t in restart.targets(state, [instance(n) for n in TIERS], "restart")}
-    assert acts["hot1"] == DATA_ACTS
-    assert acts["m1"] == acts["coord1"] == ("restart",)
+    actions = {
+        t.name.rpartition("/")[2]: t.acts for t in restart.targets(state, [instance(n) for n in TIERS], "restart")
+    }
+    assert actions["hot1"] == DATA_ACTS
+    assert actions["m1"] == actions["coord1"] == ("restart",)
 
 
 def test_an_absent_node_has_its_inventory_roles() -> None:
@@ -168,7 +170,7 @@ def test_a_node_is_back_when_it_is_a_member_with_a_new_start() -> None:
         ({"members": ()}, "to join the cluster of node1"),
     ],
 )
-def test_a_node_that_is_not_back_says_what_is_missing(changed: dict[str, Any], words: str) -> None:
+def test_a_node_that_is_not_back_reports_what_is_missing(changed: dict[str, Any], words: str) -> None:
     assert words in restart.in_cluster(replace(cluster(), **changed), instance("node2"), None).waiting_for
 
 

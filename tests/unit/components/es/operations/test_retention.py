@@ -59,8 +59,8 @@ NOW = day(25)
     ],
 )
 def test_the_date_in_a_name_is_the_end_of_its_period(name: str, form: str | None, end: str | None) -> None:
-    found = end_of_period(name, form)
-    assert (found and f"{found:%Y-%m-%dT%H}") == end
+    result = end_of_period(name, form)
+    assert (result and f"{result:%Y-%m-%dT%H}") == end
 
 
 @pytest.mark.parametrize("form", ["%m.%d", "yyyy.MM.dd", "%Y.%d", "%Y.%V", "%Y%"])
@@ -95,42 +95,57 @@ def test_writers_and_managers_are_found() -> None:
         "only": {"aliases": {"b": {}}},
         "read": {"aliases": {"c": {"is_write_index": False}}},
     }
-    found = parse_facts(metadata, aliases).values()
-    assert {f.name for f in found if f.written_by} == {"new", "only", ".ds-s-2", "copy"}
-    assert {f.name for f in found if f.managed_by} == {"ilm", ".ds-s-1", ".ds-s-2"}
-    assert {f.name for f in found if f.system} == {".tasks"}
+    parsed = parse_facts(metadata, aliases).values()
+    assert {f.name for f in parsed if f.written_by} == {"new", "only", ".ds-s-2", "copy"}
+    assert {f.name for f in parsed if f.managed_by} == {"ilm", ".ds-s-1", ".ds-s-2"}
+    assert {f.name for f in parsed if f.system} == {".tasks"}
 
 
-def one(name: str, on: int | None, **facts: Any) -> DatedIndex:
+def dated_index(name: str, on: int | None, **facts: Any) -> DatedIndex:
     return DatedIndex(facts=IndexFacts(name=name, **facts), dated_at=day(on) if on else None, size_bytes=10)
 
 
-def going(indices: list[DatedIndex], *patterns: str, **wish: Any) -> list[str]:
+def selected(indices: list[DatedIndex], *patterns: str, **request: Any) -> list[str]:
     return [
-        i.facts.name for i in select_indices(indices, RetentionRequest(patterns=patterns or ("*",), **wish), NOW)[0]
+        i.facts.name for i in select_indices(indices, RetentionRequest(patterns=patterns or ("*",), **request), NOW)[0]
     ]
 
 
 def test_the_newest_of_each_series_stays_when_nothing_new_comes() -> None:
-    indices = [one("a-1", 1), one("a-2", 2), one("b-1", 3), one("b-9", 24), one("c", None)]
-    assert going(indices, older_than_s=7 * DAY_S) == ["a-1", "b-1"]
-    assert going(indices, older_than_s=7 * DAY_S, keep=0) == ["a-1", "a-2", "b-1"]
+    indices = [
+        dated_index("a-1", 1),
+        dated_index("a-2", 2),
+        dated_index("b-1", 3),
+        dated_index("b-9", 24),
+        dated_index("c", None),
+    ]
+    assert selected(indices, older_than_s=7 * DAY_S) == ["a-1", "b-1"]
+    assert selected(indices, older_than_s=7 * DAY_S, keep=0) == ["a-1", "a-2", "b-1"]
 
 
 def test_a_managed_index_is_selected_only_by_full_name_and_a_write_index_never() -> None:
-    indices = [one("a-1", 1, managed_by="p"), one("a-2", 2, written_by="w"), one("a-3", 3, system=True)]
-    assert going(indices, older_than_s=1, keep=0) == []
-    assert going(indices, "a-1", "a-2", "a-3") == ["a-1"]
+    indices = [
+        dated_index("a-1", 1, managed_by="p"),
+        dated_index("a-2", 2, written_by="w"),
+        dated_index("a-3", 3, system=True),
+    ]
+    assert selected(indices, older_than_s=1, keep=0) == []
+    assert selected(indices, "a-1", "a-2", "a-3") == ["a-1"]
 
 
 def test_a_newer_index_is_not_deleted_instead_of_a_protected_older_one() -> None:
-    indices = [one("a-1", 1, managed_by="p"), one("a-2", 2), one("a-3", 3), one("a-4", 4)]
-    assert going(indices, over_bytes=30) == []
-    assert going(indices, over_bytes=29) == ["a-2"]
+    indices = [
+        dated_index("a-1", 1, managed_by="p"),
+        dated_index("a-2", 2),
+        dated_index("a-3", 3),
+        dated_index("a-4", 4),
+    ]
+    assert selected(indices, over_bytes=30) == []
+    assert selected(indices, over_bytes=29) == ["a-2"]
 
 
 def test_the_index_of_today_stays_whatever_its_size() -> None:
-    assert going([one("a-25", 26), one("a-24", 25)], over_bytes=1, keep=0) == ["a-24"]
+    assert selected([dated_index("a-25", 26), dated_index("a-24", 25)], over_bytes=1, keep=0) == ["a-24"]
 
 
 def test_a_relocating_copy_counts_once_and_an_unreachable_node_leaves_the_size_unknown() -> None:
@@ -200,21 +215,24 @@ def test_an_alias_or_a_data_stream_can_be_excluded() -> None:
         "indices": with_aliases(in_stream=[], held=["legal"], other=[]),
         "data_stream": {"data_stream": {"audit": {"indices": backing}}},
     }
-    found = parse_facts(metadata, {"held": {"aliases": {"legal": {"is_write_index": False}}}})
-    indices = [DatedIndex(facts=facts, dated_at=day(1)) for facts in found.values()]
-    assert going(indices, older_than_s=1, keep=0, exclude=("audit*", "legal")) == ["other"]
+    parsed = parse_facts(metadata, {"held": {"aliases": {"legal": {"is_write_index": False}}}})
+    indices = [DatedIndex(facts=facts, dated_at=day(1)) for facts in parsed.values()]
+    assert selected(indices, older_than_s=1, keep=0, exclude=("audit*", "legal")) == ["other"]
 
 
 def test_an_alias_that_the_user_may_not_see_may_write() -> None:
     """`GET _alias` leaves out what the user has no right to, without a word."""
-    found = parse_facts({"indices": with_aliases(a=["w"], b=[])}, {})
-    assert [name for name, facts in found.items() if facts.written_by] == ["a"]
+    parsed = parse_facts({"indices": with_aliases(a=["w"], b=[])}, {})
+    assert [name for name, facts in parsed.items() if facts.written_by] == ["a"]
 
 
 def test_a_future_dated_index_does_not_count_as_the_newest() -> None:
     wrong = DatedIndex(facts=IndexFacts(name="a-2099"), dated_at=datetime(2099, 1, 1, tzinfo=UTC))
-    assert going([one("a-1", 1), one("a-2", 2), wrong], older_than_s=DAY_S) == ["a-1"]
-    assert going([one("a-1", 1), one("a-2", 2), one("a-25", 26)], older_than_s=DAY_S) == ["a-1", "a-2"]
+    assert selected([dated_index("a-1", 1), dated_index("a-2", 2), wrong], older_than_s=DAY_S) == ["a-1"]
+    assert selected([dated_index("a-1", 1), dated_index("a-2", 2), dated_index("a-25", 26)], older_than_s=DAY_S) == [
+        "a-1",
+        "a-2",
+    ]
 
 
 def with_snapshot(name: str, taken: int) -> EsState:
@@ -232,12 +250,12 @@ def test_a_snapshot_from_before_the_rollover_does_not_count() -> None:
 
 @pytest.mark.parametrize(("taken", "rules"), [(12, []), (10, ["ES_INDEX_NO_SNAPSHOT"])])
 def test_the_gate_requires_a_snapshot_as_recent_as_the_plans(taken: int, rules: list[str]) -> None:
-    planned = one("a-2026.12.10", 11)
+    planned = dated_index("a-2026.12.10", 11)
     target = steps.target(steps.DELETE, planned, RetentionRequest(patterns=("*",), only_in_snapshot=True), NOW)
-    found = steps.index_obstacles(
+    reasons = steps.index_obstacles(
         with_snapshot(target.name, taken), step_arguments(target, steps.IndexArgs), planned.facts, None
     )
-    assert [r.rule for r in found] == rules
+    assert [r.rule for r in reasons] == rules
 
 
 def test_patterns_that_match_nothing_are_an_error_unless_another_one_matches() -> None:

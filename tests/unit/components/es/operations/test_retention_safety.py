@@ -29,23 +29,23 @@ def cluster(*used: list[int], size: int = 100, on: dict[str, Any] = EVERYWHERE, 
     state = es.cluster(BOTH, [copy for name, nodes in on.items() for copy in es.copies(name, 0, nodes)], **more)
     servers = tuple(
         replace(
-            s, disks=tuple(Disk(path=f"/{n}", total_bytes=1000, available_bytes=1000 - u) for n, u in enumerate(its))
+            s, disks=tuple(Disk(path=f"/{n}", total_bytes=1000, available_bytes=1000 - u) for n, u in enumerate(usage))
         )
-        for s, its in zip(state.servers or (), used, strict=True)
+        for s, usage in zip(state.servers or (), used, strict=True)
     )
     sizes = tuple(ShardSize(index=i, shard=0, node=n, docs=1, store_bytes=size) for i in on for n in on[i])
     return replace(state, servers=servers, sizes=sizes, taken_at=NOW)
 
 
 def planned(
-    wish: RetentionRequest, *indices: str | IndexFacts, state: EsState | None = None
+    request: RetentionRequest, *indices: str | IndexFacts, state: EsState | None = None
 ) -> dict[str, steps.IndexArgs]:
     state = state or es.cluster()
     state = state if state.sizes else replace(state, taken_at=NOW)
-    found = date_indices(state, [IndexFacts(name=i) if isinstance(i, str) else i for i in indices or DAYS], wish, {})
-    if wish.over_percent:
-        wish = capacity.size_limit(state, found, wish).limiting(wish)
-    targets = steps.targets(steps.DELETE, select_indices(found, wish, NOW)[0], wish, NOW)
+    dated = date_indices(state, [IndexFacts(name=i) if isinstance(i, str) else i for i in indices or DAYS], request, {})
+    if request.over_percent:
+        request = capacity.size_limit(state, dated, request).limiting(request)
+    targets = steps.targets(steps.DELETE, select_indices(dated, request, NOW)[0], request, NOW)
     return {t.name: step_arguments(t, steps.IndexArgs) for t in targets}
 
 
@@ -161,10 +161,10 @@ def test_an_old_alias_does_not_make_the_index_of_today_old() -> None:
     assert planned(BY_ALIAS, IndexFacts(name=DAYS[-1], known_as=(OLD,))) == {}
 
 
-@pytest.mark.parametrize("wish", [BY_ALIAS, replace(BY_ALIAS, age_by="name", aliases=("log-*",))])
-def test_an_index_that_was_chosen_by_its_aliases_stays_when_they_change(wish: RetentionRequest) -> None:
+@pytest.mark.parametrize("retention", [BY_ALIAS, replace(BY_ALIAS, age_by="name", aliases=("log-*",))])
+def test_an_index_that_was_chosen_by_its_aliases_stays_when_they_change(retention: RetentionRequest) -> None:
     facts = IndexFacts(name=DAYS[0], known_as=(OLD,))
-    (args,) = planned(wish, facts).values()
+    (args,) = planned(retention, facts).values()
     assert against(args, facts) == []
     for aliases in ((), (OLD, "log-2026.12.25")):
         assert against(args, replace(facts, known_as=aliases)) == ["ES_INDEX_CHOICE"]
@@ -180,5 +180,5 @@ def test_the_last_index_of_an_alias_stays_when_it_has_been_written_to() -> None:
 
 
 def test_week_one_of_january_may_be_written_again_in_december() -> None:
-    wish = RetentionRequest(patterns=("*",), older_than_s=86400, date_format="%G.%V", keep=0)
-    assert planned(wish, IndexFacts(name="w-2026.01", created_at=datetime(2026, 1, 1, tzinfo=UTC))) == {}
+    request = RetentionRequest(patterns=("*",), older_than_s=86400, date_format="%G.%V", keep=0)
+    assert planned(request, IndexFacts(name="w-2026.01", created_at=datetime(2026, 1, 1, tzinfo=UTC))) == {}

@@ -163,5 +163,5 @@ def test_an_index_that_its_policy_deleted_is_restored_without_that_policy() -> N
     (request,) = in_place_requests(["foo"], alive=[], kept={})
     assert "index.lifecycle.name" in request["ignore_index_settings"]
     there = {"foo": LiveIndex(uuid="u", history=None, closed=False, shards=1, policy="7-days")}
-    found = Replacement(indices=("foo",), live=there, documents={}, red=frozenset(), wanted={})
-    assert "7-days stops managing foo" in policy_notes(found)[-1]
+    replacement = Replacement(indices=("foo",), live=there, documents={}, red=frozenset(), wanted={})
+    assert "7-days stops managing foo" in policy_notes(replacement)[-1]

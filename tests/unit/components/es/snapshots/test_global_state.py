@@ -55,8 +55,8 @@ def test_a_large_state_is_recorded_by_section_and_still_compared() -> None:
     assert noted is not None
     assert list(noted.parts["index_templates"] or ()) == [ALL]
     assert global_differences(noted, big(5000)) == ([], [])
-    (found,) = global_differences(noted, big(5001))[0]
-    assert (found.name, found.change) == (ALL, "changed")
+    (changes,) = global_differences(noted, big(5001))[0]
+    assert (changes.name, changes.change) == (ALL, "changed")
 
 
 @given(st.text(alphabet="abc-é", min_size=1, max_size=200).filter(lambda t: len(t.encode()) <= 255))
@@ -69,8 +69,8 @@ def test_secrets_are_not_recorded_and_built_in_objects_are_one_entry() -> None:
     settings = summarize_part("settings", {"xpack.mail.password": "hunter2", "cluster.max_shards_per_node": "900"})
     assert "hunter2" not in json.dumps(settings)
     assert settings["cluster.max_shards_per_node"] == "900"
-    mine, theirs = {"index_patterns": ["mine-*"]}, {"_meta": {"managed": True}}
-    bodies = {"mine": mine, "logs": theirs, ".watches": mine}
+    own, theirs = {"index_patterns": ["mine-*"]}, {"_meta": {"managed": True}}
+    bodies = {"mine": own, "logs": theirs, ".watches": own}
     assert list(summarize_part("index_templates", bodies)) == ["mine", BUILT_IN]
     newer = summarize_part("index_templates", {**bodies, "metrics": theirs})
     before = GlobalState({"index_templates": summarize_part("index_templates", bodies)})
@@ -87,17 +87,17 @@ def test_a_policy_is_the_same_whenever_the_server_has_stored_it() -> None:
     policy: dict[str, Any] = {"phases": {"delete": {"min_age": "30d", "actions": {"delete": {}}}}}
     stored = {"version": 1, "modified_date": "2026-01-01T00:00:00Z", "policy": policy, "in_use_by": {"indices": []}}
     again = {**stored, "version": 2, "modified_date": "2026-02-01T00:00:00Z", "in_use_by": {"indices": ["a"]}}
-    one, two = (summarize_part("policies", by_name({"month": body})) for body in (stored, again))
-    assert one == two
+    first, second = (summarize_part("policies", by_name({"month": body})) for body in (stored, again))
+    assert first == second
     changed = summarize_part("policies", by_name({"month": {**stored, "policy": {"phases": {}}}}))
-    assert changed != one
+    assert changed != first
 
 
 def answer(state: GlobalState, begun: str, *generations: datetime, without: int = 0) -> dict[str, Any]:
     """A repository with the snapshot n1 and the marks of its state."""
     snapshots: list[dict[str, Any]] = [{"snapshot": "n1", "metadata": {"bdops": {"state": begun}}}]
     for at in generations:
-        found = [
+        result = [
             {
                 "snapshot": name,
                 "state": "SUCCESS",
@@ -106,7 +106,7 @@ def answer(state: GlobalState, begun: str, *generations: datetime, without: int 
             }
             for name, content in snapshot_records.state_marks("n1", state, at).items()
         ]
-        snapshots += found[without:]
+        snapshots += result[without:]
     return {"snapshots": snapshots}
 
 
@@ -122,9 +122,9 @@ def test_the_recorded_state_is_complete_or_absent() -> None:
     # A run was killed between the first and the second mark; the next one has noted all of it anew.
     killed = answer(state, state.digest, AT)
     killed["snapshots"] = killed["snapshots"][:2] + answer(state, "", AT + timedelta(seconds=9))["snapshots"][1:]
-    found = snapshot_records.recorded_state(killed, "n1")
-    assert found is not None
-    assert found.state == state
+    result = snapshot_records.recorded_state(killed, "n1")
+    assert result is not None
+    assert result.state == state
     # And one was killed in the middle of noting it again: halves of two are none.
     mixed = answer(state, state.digest, AT)
     mixed["snapshots"] += answer(state, "", AT + timedelta(seconds=9))["snapshots"][1:2]
@@ -147,7 +147,7 @@ def test_unknown_sections_are_not_equal_and_absent_ones_are_not_compared() -> No
 
 
 @pytest.mark.parametrize(
-    ("live", "before", "after", "found"),
+    ("live", "before", "after", "expected"),
     [
         (False, 1000, 1003, 1),
         (True, 1000, 5000, 0),
@@ -157,9 +157,9 @@ def test_unknown_sections_are_not_equal_and_absent_ones_are_not_compared() -> No
     ],
 )
 def test_a_live_index_has_another_size_only_when_it_is_not_a_merge(
-    live: bool, before: int, after: int, found: int
+    live: bool, before: int, after: int, expected: int
 ) -> None:
-    assert len(differences(side("a", big(1), before), side("b", big(1), after, live=live))[0]) == found
+    assert len(differences(side("a", big(1), before), side("b", big(1), after, live=live))[0]) == expected
 
 
 def test_added_removed_and_resharded_indices_are_differences() -> None:
@@ -167,8 +167,8 @@ def test_added_removed_and_resharded_indices_are_differences() -> None:
         name="a", without=True, indices={"kept": IndexSize(shards=1), "gone": IndexSize(shards=1, size_bytes=5)}
     )
     after = Side(name="b", without=True, indices={"kept": IndexSize(shards=2), "new": IndexSize()})
-    found, _ = differences(before, after)
-    assert [(d.name, d.change, d.what) for d in found] == [
+    changes, _ = differences(before, after)
+    assert [(d.name, d.change, d.what) for d in changes] == [
         ("gone", "removed", "bytes"),
         ("kept", "changed", "shards"),
         ("new", "added", ""),

@@ -44,8 +44,8 @@ def replaced(*names: str) -> Replacement:
 
 
 def test_a_new_snapshot_records_user_and_reason_and_has_a_valid_name() -> None:
-    vault: Any = SimpleNamespace(destination="s3", records=lambda: ())
-    (made,) = planning.create(vault, "new", None, ASKED, global_state=False, allow_partial=False).targets
+    repository: Any = SimpleNamespace(destination="s3", records=lambda: ())
+    (made,) = planning.create(repository, "new", None, ASKED, global_state=False, allow_partial=False).targets
     assert (made.name, made.note) == ("new", "* to s3")
     assert made.args["body"]["metadata"][snapshot_records.METADATA] == {"by": "anna", "reason": "audit"}
     for name in ("Upper", f"{snapshot_records.MARK_PREFIX}x"):
@@ -84,16 +84,16 @@ def test_a_restore_replaces_nothing_that_is_not_named(options: dict[str, Any], e
 
 def test_the_default_is_the_newest_snapshot_with_the_index_and_missing_indices_are_noted() -> None:
     known = [record("old", "logs-1", "logs-2"), record("new", "logs-2", day=2), record("other", "orders", day=3)]
-    found = select(known, None, ["logs-*"])
-    assert (found.record.id, found.indices) == ("new", ["logs-2"])
-    assert found.notes == ("from new, which has no logs-1; other snapshots do",)
+    selection = select(known, None, ["logs-*"])
+    assert (selection.record.id, selection.indices) == ("new", ["logs-2"])
+    assert selection.notes == ("from new, which has no logs-1; other snapshots do",)
     with pytest.raises(UsageError, match="has no matching index"):
         select(known, "old", ["logs-1", "orders"])
 
 
 def test_a_renamed_restore_overwrites_no_live_index_and_notes_partial_ones() -> None:
-    found = select([record("one", "orders", "logs", half=("logs",))], None, None)
-    (target,) = planning.plan_renamed(found, "old-", ()).targets
+    selection = select([record("one", "orders", "logs", half=("logs",))], None, None)
+    (target,) = planning.plan_renamed(selection, "old-", ()).targets
     assert target.args == {
         "indices": ["orders", "logs"],
         "prefix": "old-",
@@ -103,35 +103,38 @@ def test_a_renamed_restore_overwrites_no_live_index_and_notes_partial_ones() -> 
     }
     assert "created empty: logs" in target.note
     with pytest.raises(Refused, match="old-orders"):
-        planning.plan_renamed(found, "old-", {"old-orders"})
+        planning.plan_renamed(selection, "old-", {"old-orders"})
     with pytest.raises(UsageError, match="lacks shards of logs"):
-        planning.require_replaceable(found)
+        planning.require_replaceable(selection)
 
 
 def test_live_indices_are_saved_before_the_global_state_and_indices_are_restored() -> None:
-    one = record("one", "orders", "red", "new")
-    parts = [state_part(one, ["settings: a: changed"]), index_part(select([one], "one", None), replaced(*one.what))]
-    found = plan_replacement(one, parts, "Shop", ASKED, global_state=True)
-    kept, state, indices = found.targets
+    snapshot = record("one", "orders", "red", "new")
+    parts = [
+        state_part(snapshot, ["settings: a: changed"]),
+        index_part(select([snapshot], "one", None), replaced(*snapshot.what)),
+    ]
+    result = plan_replacement(snapshot, parts, "Shop", ASKED, global_state=True)
+    kept, state, indices = result.targets
     assert (kept.name, kept.acts, kept.args["destination"]) == ("shop-before-20260301-040506", (CREATE,), "s3")
     assert kept.args["body"]["indices"] == "orders,red"
     assert kept.args["body"]["partial"], "or the red index would fail the snapshot"
     assert kept.args["hold"]
     assert kept.args["body"]["include_global_state"]
-    assert [t.rank for t in found.targets] == [0, 1, 2]
+    assert [t.rank for t in result.targets] == [0, 1, 2]
     assert (state.name, indices.name) == ("one (global state)", "one")
-    assert found.replaces == "the global state and 2 indices with at least 20 documents replaced, 1 created of Shop"
-    assert any("lifecycle policy" in note for note in found.notes)
+    assert result.replaces == "the global state and 2 indices with at least 20 documents replaced, 1 created of Shop"
+    assert any("lifecycle policy" in note for note in result.notes)
 
 
 def test_nothing_is_saved_without_live_indices_and_a_long_list_is_shown_in_full() -> None:
-    one = record("one", "new")
+    snapshot = record("one", "new")
     (target,) = plan_replacement(
-        one, [index_part(select([one], "one", None), replaced("new"))], "c", ASKED, global_state=False
+        snapshot, [index_part(select([snapshot], "one", None), replaced("new"))], "c", ASKED, global_state=False
     ).targets
     assert target.rank == 2
     lines = [f"i{n}: made" for n in range(SHOWN + 1)]
-    assert plan_replacement(one, [Part(target, "x", lines)], "c", ASKED, global_state=False).notes == lines
+    assert plan_replacement(snapshot, [Part(target, "x", lines)], "c", ASKED, global_state=False).notes == lines
 
 
 @pytest.mark.parametrize(

@@ -56,10 +56,10 @@ def test_markers_annotate_snapshots_and_are_not_listed() -> None:
             mark("gone", "hold", reason="x"),
         ]
     }
-    one, two = snapshot_records.records("s3", answer)
-    assert (one.what, one.hold, one.proof) == (("orders", "data stream logs"), "audit", "compared")
-    assert one.proved_at == datetime(2026, 11, 20, tzinfo=UTC)
-    assert (two.hold, two.proved_at) == ("newer", None)
+    first, second = snapshot_records.records("s3", answer)
+    assert (first.what, first.hold, first.proof) == (("orders", "data stream logs"), "audit", "compared")
+    assert first.proved_at == datetime(2026, 11, 20, tzinfo=UTC)
+    assert (second.hold, second.proved_at) == ("newer", None)
     assert len(snapshot_records.marks_of(answer, "n1")) == 2, snapshot_records.marks_of(answer, "n1")
     assert len(snapshot_records.marks_of(answer, "n1", "hold")) == 1
     assert [r.proved_at for r in snapshot_records.restore_test_results(answer)] == [datetime(2026, 11, 20, tzinfo=UTC)]

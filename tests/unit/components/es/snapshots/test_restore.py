@@ -20,8 +20,8 @@ def live(shards: int = 1, *, closed: bool = False, history: str | None = None) -
     return LiveIndex(uuid="u", history=history, closed=closed, shards=shards)
 
 
-def test_the_plan_says_what_happens_to_each_index() -> None:
-    found = Replacement(
+def test_the_plan_reports_what_happens_to_each_index() -> None:
+    replacement = Replacement(
         indices=("closed", "grown", "gone", "lost", "same"),
         live={"closed": live(closed=True), "grown": live(1), "lost": live(), "same": live(history="h")},
         documents={"closed": None, "grown": 1200, "lost": None, "same": 30},
@@ -29,20 +29,20 @@ def test_the_plan_says_what_happens_to_each_index() -> None:
         lost=frozenset({"lost"}),
         wanted={"grown": IndexSize(shards=5), "same": IndexSize(shards=1), "closed": IndexSize()},
     )
-    told = dict(line.split(": ", 1) for line in found.lines)
-    assert told["gone"] == "does not exist, and is created"
-    assert told["grown"] == "1,200 documents replaced; deleted first: 1 shard now, 5 in the snapshot"
-    assert "closed" in told["closed"]
-    assert "red" in told["lost"]
-    assert found.summary == "4 indices with at least 1,230 documents replaced, 1 created"
-    assert found.kept == ["closed", "grown", "same"], "an index without any primary cannot be saved"
+    lines = dict(line.split(": ", 1) for line in replacement.lines)
+    assert lines["gone"] == "does not exist, and is created"
+    assert lines["grown"] == "1,200 documents replaced; deleted first: 1 shard now, 5 in the snapshot"
+    assert "closed" in lines["closed"]
+    assert "red" in lines["lost"]
+    assert replacement.summary == "4 indices with at least 1,230 documents replaced, 1 created"
+    assert replacement.kept == ["closed", "grown", "same"], "an index without any primary cannot be saved"
     record = SnapshotRecord(id="one", destination="s3", what=(), taken_at=datetime.now(UTC), status="complete")
-    over = found.of(record)
+    over = replacement.of(record)
     assert over.deleted_first == ("grown",)
     assert over.replaced == {"closed": "u/", "grown": "u/", "lost": "u/", "same": "u/h"}
 
 
-def test_a_long_plan_says_how_much_more_there_is() -> None:
+def test_a_long_plan_reports_how_much_more_there_is() -> None:
     lines = [f"i{n}: 1 document" for n in range(SHOWN + 3)]
     assert plan_note("all", lines).endswith("; and 3 more")
     assert "more" not in plan_note("all", lines[:SHOWN])
@@ -65,8 +65,8 @@ def test_progress_shows_the_rate_and_the_remainder() -> None:
     pace = ProgressMeter()
     assert pace.describe(0, 9, 0, 0, now_s=5.0) == "0 of 9 shards"
     assert pace.describe(0, 9, 0, 100 << 20, now_s=10.0) == "0 of 9 shards, 0 B of 100.0 MiB"
-    told = pace.describe(3, 9, 20 << 20, 100 << 20, now_s=12.0)
-    assert told == "3 of 9 shards, 20.0 MiB of 100.0 MiB, 10.0 MiB/s, about 8 s left"
+    text = pace.describe(3, 9, 20 << 20, 100 << 20, now_s=12.0)
+    assert text == "3 of 9 shards, 20.0 MiB of 100.0 MiB, 10.0 MiB/s, about 8 s left"
     assert pace.describe(9, 9, 100 << 20, 100 << 20, now_s=20.0).endswith("10.0 MiB/s")
 
 

@@ -73,7 +73,7 @@ class Context:
 
 
 @pytest.fixture
-def actor(lab: Lab) -> Iterator[EsDriver]:
+def driver(lab: Lab) -> Iterator[EsDriver]:
     made = EsDriver(lab.deployment("es"))
     yield made
     made.close()
@@ -82,85 +82,85 @@ def actor(lab: Lab) -> Iterator[EsDriver]:
 
 
 @pytest.fixture
-def ledger(actor: EsDriver) -> Ledger:
-    return Ledger(actor)
+def ledger(driver: EsDriver) -> Ledger:
+    return Ledger(driver)
 
 
 def settings(lab: Lab) -> dict[str, Any]:
-    found = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
-    return {level: found[level] for level in ("persistent", "transient") if found[level]}
+    response = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
+    return {level: response[level] for level in ("persistent", "transient") if response[level]}
 
 
 def set_enable(lab: Lab, level: str, value: str | None) -> None:
     any_node(lab).put("_cluster/settings", {level: {ENABLE: value}}, timeout_s=CALL_S)
 
 
-def test_nodes_of_one_wave_share_what_is_borrowed_and_the_last_gives_it_back(
-    lab: Lab, actor: EsDriver, ledger: Ledger
+def test_nodes_of_one_wave_share_the_override_and_the_last_removes_it(
+    lab: Lab, driver: EsDriver, ledger: Ledger
 ) -> None:
     set_enable(lab, "persistent", "all")
-    one, two = ledger.step(lab, "node1"), ledger.step(lab, "node2")
-    actor.act(one[0], "allocation-primaries").perform(one[0], one[1])
-    actor.act(two[0], "allocation-primaries").perform(two[0], two[1])
+    first, second = ledger.step(lab, "node1"), ledger.step(lab, "node2")
+    driver.act(first[0], "allocation-primaries").perform(first[0], first[1])
+    driver.act(second[0], "allocation-primaries").perform(second[0], second[1])
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
     assert ledger.loans[PERSISTENT][0].previous == "all"
-    actor.act(one[0], "allocation-back").perform(one[0], one[1])
+    driver.act(first[0], "allocation-back").perform(first[0], first[1])
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
-    actor.act(two[0], "allocation-back").perform(two[0], two[1])
+    driver.act(second[0], "allocation-back").perform(second[0], second[1])
     assert settings(lab) == {"persistent": {ENABLE: "all"}}
     assert ledger.loans == {}
 
 
-def test_a_transient_value_goes_before_the_persistent_one_so_it_is_that_which_is_borrowed(
-    lab: Lab, actor: EsDriver, ledger: Ledger
+def test_a_transient_value_goes_before_the_persistent_one_so_it_is_overridden(
+    lab: Lab, driver: EsDriver, ledger: Ledger
 ) -> None:
     set_enable(lab, "persistent", "none")
     set_enable(lab, "transient", "all")
     step, context = ledger.step(lab, "node1")
-    actor.act(step, "allocation-primaries").perform(step, context)
+    driver.act(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "none"}, "transient": {ENABLE: "primaries"}}
-    actor.act(step, "allocation-back").perform(step, context)
+    driver.act(step, "allocation-back").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "none"}, "transient": {ENABLE: "all"}}
 
 
-def test_a_job_that_was_killed_after_it_wrote_down_what_it_borrows_sets_it_then(
-    lab: Lab, actor: EsDriver, ledger: Ledger
+def test_a_job_that_was_killed_after_it_recorded_its_override_sets_it_then(
+    lab: Lab, driver: EsDriver, ledger: Ledger
 ) -> None:
     step, context = ledger.step(lab, "node1")
     context.record_override("cluster", PERSISTENT, previous=None, value="primaries")
-    actor.act(step, "allocation-primaries").perform(step, context)
+    driver.act(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
-    actor.act(step, "allocation-primaries").perform(step, context)
-    actor.act(step, "allocation-back").perform(step, context)
+    driver.act(step, "allocation-primaries").perform(step, context)
+    driver.act(step, "allocation-back").perform(step, context)
     assert settings(lab) == {}
 
 
 def test_a_value_of_someone_elses_is_left_and_named_and_a_second_return_does_nothing(
-    lab: Lab, actor: EsDriver, ledger: Ledger
+    lab: Lab, driver: EsDriver, ledger: Ledger
 ) -> None:
     step, context = ledger.step(lab, "node1")
-    actor.act(step, "allocation-primaries").perform(step, context)
+    driver.act(step, "allocation-primaries").perform(step, context)
     borrowed = ledger.loans[PERSISTENT][0]
     set_enable(lab, "persistent", "new_primaries")
-    actor.act(step, "allocation-back").perform(step, context)
+    driver.act(step, "allocation-back").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "new_primaries"}}
     assert "somebody else changed it" in " ".join(ledger.said)
     set_enable(lab, "persistent", None)
-    actor.restore(borrowed)
+    driver.restore(borrowed)
     assert settings(lab) == {}
 
 
-def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, actor: EsDriver, ledger: Ledger) -> None:
+def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, driver: EsDriver, ledger: Ledger) -> None:
     set_enable(lab, "transient", "none")
     step, context = ledger.step(lab, "node1")
-    actor.act(step, "allocation-primaries").perform(step, context)
+    driver.act(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"transient": {ENABLE: "none"}}
     assert ledger.loans == {}
     assert "left unchanged" in " ".join(ledger.said)
 
 
-def test_leftovers_of_every_kind_are_found_and_cleared(
-    lab: Lab, actor: EsDriver, eventually: Callable[..., Any]
+def test_stale_settings_of_every_kind_are_found_and_cleared(
+    lab: Lab, driver: EsDriver, eventually: Callable[..., Any]
 ) -> None:
     node = any_node(lab)
     exclude, rebalance = "cluster.routing.allocation.exclude._name", "cluster.routing.rebalance.enable"
@@ -173,29 +173,29 @@ def test_leftovers_of_every_kind_are_found_and_cleared(
         *("index.routing.allocation.enable", "voting_config_exclusions"),
     }
     try:
-        found = actor.stale_settings(actor.read(timeout_s=10))
-        assert {x.key for x in found} == wanted
-        for leftover in found:
-            actor.clear(leftover)
-        assert actor.stale_settings(actor.read(timeout_s=10)) == ()
+        collected = driver.stale_settings(driver.read(timeout_s=10))
+        assert {x.key for x in collected} == wanted
+        for setting in collected:
+            driver.clear(setting)
+        assert driver.stale_settings(driver.read(timeout_s=10)) == ()
         assert settings(lab) == {}
     finally:
         node.put("customers/_settings", {"index.routing.allocation.enable": None}, timeout_s=CALL_S)
         node.delete("_cluster/voting_config_exclusions", {"wait_for_removal": "false"}, timeout_s=CALL_S)
         for level, name in (("persistent", exclude), ("transient", rebalance)):
             node.put("_cluster/settings", {level: {name: None}}, timeout_s=CALL_S)
-    eventually(lambda: len((actor.read(timeout_s=10).coordination or pytest.fail("unread")).voting) == 3, 30)
+    eventually(lambda: len((driver.read(timeout_s=10).coordination or pytest.fail("unread")).voting) == 3, 30)
 
 
 @pytest.mark.thorough
-def test_a_node_that_is_down_is_told_from_one_that_hangs(
-    lab: Lab, actor: EsDriver, eventually: Callable[..., Any]
+def test_a_node_that_is_down_is_distinguished_from_one_that_hangs(
+    lab: Lab, driver: EsDriver, eventually: Callable[..., Any]
 ) -> None:
-    master = actor.read(timeout_s=10).master
+    master = driver.read(timeout_s=10).master
     victim = next(h for h in es.HOSTS if h != master)
 
     def seen() -> Any:
-        return next(s for s in actor.read(timeout_s=4).servers or () if s.name == victim)
+        return next(s for s in driver.read(timeout_s=4).servers or () if s.name == victim)
 
     lab.pause(es.PROGRAM, victim)
     try:
@@ -211,7 +211,7 @@ def test_a_node_that_is_down_is_told_from_one_that_hangs(
 
 
 def test_a_snapshot_that_is_being_written_makes_its_nodes_wait(
-    lab: Lab, actor: EsDriver, eventually: Callable[..., Any]
+    lab: Lab, driver: EsDriver, eventually: Callable[..., Any]
 ) -> None:
     node = any_node(lab)
     where = str(es_load.repository_dir(lab) / "slow")
@@ -224,8 +224,8 @@ def test_a_snapshot_that_is_being_written_makes_its_nodes_wait(
         node.put("_snapshot/slow/s1", {"indices": "big"}, {"wait_for_completion": "false"}, timeout_s=CALL_S)
 
         def running() -> Any:
-            found = actor.read(timeout_s=10)
-            return found if any(s.writing for s in found.running_snapshots or ()) else None
+            collected = driver.read(timeout_s=10)
+            return collected if any(s.writing for s in collected.running_snapshots or ()) else None
 
         state = eventually(running, 20)
         (writer,) = state.running_snapshots[0].writing
@@ -241,12 +241,12 @@ def test_a_snapshot_that_is_being_written_makes_its_nodes_wait(
         node.delete("big", timeout_s=CALL_S)
 
 
-def test_a_reading_is_cheap(actor: EsDriver) -> None:
+def test_a_reading_is_cheap(driver: EsDriver) -> None:
     """It is made once a second on clusters of hundreds of nodes."""
-    actor.read(timeout_s=10)
+    driver.read(timeout_s=10)
     began = time.process_time()
     for _ in range(10):
-        state = actor.read(timeout_s=10)
+        state = driver.read(timeout_s=10)
     each_s = (time.process_time() - began) / 10
     assert state.unread == {}
     assert all(s.disks is not None for s in state.servers or ())
