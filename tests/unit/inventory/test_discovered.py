@@ -104,7 +104,7 @@ def test_settings_are_those_of_the_inventory() -> None:
     assert instance.settings.security.sasl.password.env == "PASSWORD"
     with pytest.raises(ConfigError, match="protocl"):
         seed_instance(SeedAddress.of("kafka", "kafka1"), parse_cli_settings(["kafka.security.protocl=SSL"])["kafka"])
-    with pytest.raises(UsageError, match="no COMPONENT"):
+    with pytest.raises(UsageError, match="expected COMPONENT"):
         parse_cli_settings(["security.protocol=SSL"])
 
 

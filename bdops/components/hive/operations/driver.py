@@ -107,7 +107,7 @@ class HiveDriver(BaseDriver):
     def consequences(self, state: HiveState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return tuple(restart.consequences(state, instances, verb, self._deployment.settings.idle_session_s))
 
-    def verify_started(self, state: HiveState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: HiveState, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance
         return restart.verify_started(state, step.instance)
 
