@@ -43,14 +43,14 @@ class _Filter:
         """Return the relevant lines of the next block."""
         self._selected = []
         index = 0
-        for found in (*self._search.matching_lines(block), len(block)):
-            while index < found and self._in_entry:
+        for match_index in (*self._search.matching_lines(block), len(block)):
+            while index < match_index and self._in_entry:
                 if block[index][:4] != _FRAME:
                     self._visit(block, index, is_found=False)
                 index += 1
-            if found < len(block):
-                self._visit(block, found, is_found=True)
-            index = found + 1
+            if match_index < len(block):
+                self._visit(block, match_index, is_found=True)
+            index = match_index + 1
         self._last_line = block[-1]
         return self._selected
 
@@ -60,10 +60,10 @@ class _Filter:
             self._take(raw, above, is_found)
             return
         lines = list(plain(raw))
-        found = set(self._search.matching_lines(lines))
+        matching = set(self._search.matching_lines(lines))
         for number, line in enumerate(lines):
-            if number in found or not line.startswith(_FRAME):
-                self._take(line, above, number in found and not CLASS_SHARING.match(line))
+            if number in matching or not line.startswith(_FRAME):
+                self._take(line, above, number in matching and not CLASS_SHARING.match(line))
             above = line
 
     def _take(self, line: str, above: str, is_found: bool) -> None:

@@ -169,7 +169,7 @@ def _newest_exit_cause(text: str, fatal: Sequence[LogRule], rules: LogRules) -> 
 
 
 def was_stopped(lines: Iterable[str], rules: LogRules) -> bool:
-    """Return whether the server has logged, since its last start, that it was told to stop."""
+    """Return whether the server has logged, since its last start, that it received a stop request."""
     return _has_line(split_runs(lines, rules)[-1], rules.stopped)
 
 

@@ -126,7 +126,7 @@ class LogRules:
     joined: str = ""
     """A text that a server logs when it has joined its cluster. It ends the matches of `needs_peers_up` rules."""
     stopped: str = ""
-    """A text that a server logs when it is told to stop."""
+    """A text that a server logs when it receives a stop request."""
     launched: str = ""
     """A text that the start script writes into the error file at each start."""
     script: str = ""

@@ -55,7 +55,7 @@ class TextSearch:
         indexes: list[list[int]] = [[] for _ in self._texts]
         for text, line in zip(*self._search(lines, overlapping=True), strict=True):
             indexes[text].append(line)
-        return {text: found for text, found in zip(self._texts, indexes, strict=True) if found}
+        return {text: matches for text, matches in zip(self._texts, indexes, strict=True) if matches}
 
     def _search(self, lines: Sequence[str], *, overlapping: bool) -> tuple[Iterable[int], Iterable[int]]:
         """Return the index of the text, and the index of the line, of each occurrence."""

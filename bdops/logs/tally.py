@@ -181,8 +181,8 @@ class _Window:
         for entry in dict.fromkeys(map(bisect_right, repeat(bounds), candidates)):
             starts[tuple(lines[bounds[entry - 1] : bounds[entry]])].append(bounds[entry - 1])
         places = [(same, offset) for text, same in starts.items() for offset in range(len(text))]
-        found = (places[line] for line in _matching_lines(rule, list(chain.from_iterable(starts))))
-        return sorted(start + offset for same, offset in found for start in same if start + offset >= first)
+        positions = (places[line] for line in _matching_lines(rule, list(chain.from_iterable(starts))))
+        return sorted(start + offset for same, offset in positions for start in same if start + offset >= first)
 
     def _around(self, lines: Iterable[int], distance: int) -> list[int]:
         """Return the lines within a distance of some ascending lines."""

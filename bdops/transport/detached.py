@@ -184,8 +184,8 @@ class _Output:
 def _read(pool: SshPool, host: Host, action_id: str, output: _Output, timeout_s: float) -> DetachedState:
     script = ("sh", "-c", detached_scripts.READ, "bdops-act", host.work_dir, action_id, str(output.end))
     done = pool.run(host, script, timeout_s=timeout_s, max_output_bytes=16 * OUTPUT_BYTES)
-    found = parse_detached(done.stdout_bytes)
-    if found is None:
+    parsed = parse_detached(done.stdout_bytes)
+    if parsed is None:
         _refuse_foreign(host, done.last_line)
         lines = (done.stderr or done.stdout).strip().splitlines()
         raise OperationFailed(
@@ -193,7 +193,7 @@ def _read(pool: SshPool, host: Host, action_id: str, output: _Output, timeout_s:
             where=host.address,
             code="SSH_SHELL",
         )
-    state, started, exit_status, pieces = found
+    state, started, exit_status, pieces = parsed
     output.add(pieces)
     return DetachedState(state=state, started=started, exit_status=exit_status, output=output.text())
 

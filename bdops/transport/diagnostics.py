@@ -55,8 +55,8 @@ def collect_diagnostics(pool: SshPool, instance: Instance, *, lines: int, stacks
 
     try:
         texts["log.txt"] = "\n".join(log_tail(pool, instance, lines)) + "\n"
-        found = read_process(pool, instance)
-        pid = found.process.pid if found.process else None
+        process_info = read_process(pool, instance)
+        pid = process_info.process.pid if process_info.process else None
     except BdopsError as e:
         missing["log.txt" if "log.txt" not in texts else "process"] = e.message
     for path, name in _file_names(service.files).items():

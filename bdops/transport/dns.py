@@ -52,7 +52,7 @@ def full_name(name: str) -> str | None:
 def resolve_addresses(name: str) -> frozenset[str]:
     """Return the IP addresses of a host name, or none if the lookup fails."""
     try:
-        found = call_with_deadline(partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM), LOOKUP_S)
+        entries = call_with_deadline(partial(socket.getaddrinfo, name, None, type=socket.SOCK_STREAM), LOOKUP_S)
     except OSError:
         return frozenset()
-    return frozenset(str(entry[4][0]) for entry in found)
+    return frozenset(str(entry[4][0]) for entry in entries)

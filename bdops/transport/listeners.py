@@ -135,13 +135,19 @@ def parse_listener(output: str, addresses: Collection[str]) -> Listener:
     counters = {name: value for socket, name, value in lines("counter", 3) if socket in ours.values()}
     collections = collections_of(counters, now_s=int(end[0][0]))
     if pid is None:
-        untold = "the SSH user does not see its process: that takes root, its own user, or `service.sudo`"
+        hidden_reason = "the SSH user does not see its process: that takes root, its own user, or `service.sudo`"
     elif not counters:
-        untold = "its JVM shares no counters (`-XX:-UsePerfData`, `-XX:+PerfDisableSharedMem`, or /tmp was cleaned)"
+        hidden_reason = (
+            "its JVM shares no counters (`-XX:-UsePerfData`, `-XX:+PerfDisableSharedMem`, or /tmp was cleaned)"
+        )
     else:
-        untold = "bdops does not know the counters of its garbage collector"
+        hidden_reason = "bdops does not know the counters of its garbage collector"
     return Listener(
-        peers=peers, half_closed=half_closed, pid=pid, collections=collections, untold=None if collections else untold
+        peers=peers,
+        half_closed=half_closed,
+        pid=pid,
+        collections=collections,
+        untold=None if collections else hidden_reason,
     )
 
 

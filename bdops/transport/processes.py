@@ -171,7 +171,7 @@ def _read_identities(
     if not lines:
         return {}
     done = pool.run(host, ("sh", "-c", _IDENTITIES + "".join(lines)), timeout_s=timeout_s)
-    return {names[index]: found for index, found in parse_identities(done, host).items() if index < len(names)}
+    return {names[index]: identity for index, identity in parse_identities(done, host).items() if index < len(names)}
 
 
 def parse_identities(done: Completed, host: Host) -> dict[int, ProcessIdentity | str]:

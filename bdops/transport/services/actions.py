@@ -134,7 +134,7 @@ def is_new_process(process: ProcessIdentity | None, planned: Mapping[str, Any] |
 
 
 def run_service_action(
-    pool: SshPool, instance: Instance, act: str, action_id: str, *, timeout_s: float, say: Callable[[str], None]
+    pool: SshPool, instance: Instance, action: str, action_id: str, *, timeout_s: float, say: Callable[[str], None]
 ) -> None:
     """Run `restart`, `stop` or `start` detached on the instance's host, or adopt it if it is already running.
 
@@ -142,13 +142,13 @@ def run_service_action(
     OperationFailed (ACT_TIMEOUT) if it does not finish in time.
     """
     service = service_of(instance)
-    argv = {"restart": restart_argv, "stop": stop_argv, "start": start_argv}[act](service)
+    argv = {"restart": restart_argv, "stop": stop_argv, "start": start_argv}[action](service)
     host = instance.host
     _start(pool, host, action_id, argv)
     result = settle_service_action(pool, instance, action_id, timeout_s=timeout_s)
     if result.exit_status not in (0, None):
         last = result.output.strip().splitlines()
-        say(f"{act} of {instance.name} exits {result.exit_status}: {last[-1] if last else 'no output'}")
+        say(f"{action} of {instance.name} exits {result.exit_status}: {last[-1] if last else 'no output'}")
 
 
 def settle_service_action(pool: SshPool, instance: Instance, action_id: str, *, timeout_s: float) -> DetachedState:

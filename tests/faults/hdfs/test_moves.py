@@ -82,15 +82,15 @@ def server(lab: Lab, host: str, role: str) -> Instance:
 
 def balancers(lab: Lab) -> list[processes.Process]:
     """The balancers that run with this lab's files."""
-    found = []
+    running = []
     for entry in Path("/proc").glob("[0-9]*"):
         try:
             words = (entry / "cmdline").read_text().split("\0")
         except (OSError, UnicodeDecodeError):
             continue
         if MAIN in words and words[0].endswith("java") and any(str(lab.folder) in word for word in words):
-            found += filter(None, [processes.process(int(entry.name))])
-    return found
+            running += filter(None, [processes.process(int(entry.name))])
+    return running
 
 
 def is_locked(lab: Lab) -> bool:
@@ -130,8 +130,8 @@ def dead(lab: Lab, host: str) -> Iterator[None]:
     assert sshd is not None
     sessions = processes.descendants(sshd.pid)
     lab.supervisor(host).stop(SSHD)
-    for one in (*sessions, *balancers(lab)):
-        processes.send(one, signal.SIGKILL)
+    for process in (*sessions, *balancers(lab)):
+        processes.send(process, signal.SIGKILL)
     for role in hdfs.roles_of(host):
         lab.kill(role, host)
     try:
@@ -149,9 +149,9 @@ def dead(lab: Lab, host: str) -> Iterator[None]:
 def test_a_rebalance_under_load_loses_nothing(small: Lab, run: Bdops, clients: list[str]) -> None:
     files = disks.make_uneven(small, 8)
     with observed(small, clients) as report:
-        said = succeeds(run, *REBALANCE, "auto", "--target", "node4", "-v")
+        output = succeeds(run, *REBALANCE, "auto", "--target", "node4", "-v")
     assert_nothing_lost("hdfs rebalance", report)
-    assert "temporarily set datanodes balancer bandwidth" in said
+    assert "temporarily set datanodes balancer bandwidth" in output
     assert_clean(small)
     assert_nothing_is_left(small)
     assert_whole(small, files)

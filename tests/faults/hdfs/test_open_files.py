@@ -55,7 +55,7 @@ def test_a_file_that_is_open_is_not_replaced(lab: Lab, bdops: Bdops, tmp_path: P
         assert (read(lab, path), "is open for writing" in late.stderr) == (b"bad", True), late.stderr
 
 
-def test_a_restore_says_that_files_were_open_in_its_snapshot(lab: Lab, bdops: Bdops) -> None:
+def test_a_restore_reports_files_that_were_open_in_its_snapshot(lab: Lab, bdops: Bdops) -> None:
     with held_open(lab, min(FILES)):
         ok(bdops, "create", "--name", "one")
     planned = bdops("hdfs", "snapshot", "restore", "one", "--to", "/copy/all", *IN_ROOT, "--dry-run")

@@ -121,7 +121,7 @@ def test_a_busy_writer_on_another_host_outlasts_one_datanode(lab: Lab, bdops: Bd
 def test_a_restart_that_is_killed_half_way_is_resumed_under_load(
     lab: Lab, home: Path, bdops: Bdops, clients: list[str]
 ) -> None:
-    """Killed right after a DataNode was told to end, and before its service manager was asked to start it."""
+    """The job is killed after a DataNode's shutdown request, and before its service is started."""
     before = job_control.spawns(lab, "hdfs")
     with observed(lab, clients) as report:
         with job_control.running(lab, home, "hdfs", "restart", "@datanode", "--yes") as (_, await_event):

@@ -29,7 +29,7 @@ from bdops.transport.ssh.pool import SshPool
 from tests.conftest import Bdops
 from tests.support import job_control
 from tests.support.hdfs.snapshots import FILES, IN_ROOT, NOTES, ROOT, drills, ok, snapshot
-from tests.support.hdfs.trees import by_hand, read
+from tests.support.hdfs.trees import by_hand, read, save_namespace
 from tests.support.plan_files import UNCHECKED, saved
 from tests.support.sampling import some
 
@@ -230,8 +230,8 @@ def test_a_restored_copy_that_differs_is_named_and_not_a_proof(lab: Lab, home: P
     resumed = bdops("jobs", "resume", "-o", "json", timeout_s=120)
     assert (resumed.returncode, "DRILL_DIFFERS" in resumed.stdout, "day-" in resumed.stdout) == (1, True, True)
     assert (job_control.newest_state(lab).status, drills(lab)) == ("aborted", [])
-    one = listed(bdops)["one"]
-    assert (one["proved_at"], one["counts"]) == (None, False)
+    first = listed(bdops)["one"]
+    assert (first["proved_at"], first["counts"]) == (None, False)
 
 
 @pytest.mark.thorough  # tests/unit/snapshots has the rule
@@ -260,8 +260,8 @@ def test_a_hold_set_after_planning_is_respected(lab: Lab, home: Path, bdops: Bdo
 
     def hold(namenode: NameNode) -> None:
         root = next(r for r in calls.snapshot_roots(namenode) if r.path == ROOT)
-        one = next(s for s in calls.list_snapshots(namenode, ROOT) if s.name == "one")
-        Catalogue(NOTES, root).write(namenode, one, HOLD, {"reason": "audit"})
+        first = next(s for s in calls.list_snapshots(namenode, ROOT) if s.name == "one")
+        Catalogue(NOTES, root).write(namenode, first, HOLD, {"reason": "audit"})
 
     on_active(lab, hold)
     resumed = bdops("jobs", "resume", timeout_s=120)
@@ -317,9 +317,7 @@ def checkpoint(lab: Lab) -> None:
 
     def save(namenode: NameNode) -> None:
         namenode.enter_safe_mode()
-        # Its request and its answer need no fields, as those of this call.
-        empty = pb.GetSnapshottableDirListingRequestProto(), pb.GetSnapshottableDirListingResponseProto
-        namenode.connection.call(CLIENT, "saveNamespace", *empty, timeout_s=60)
+        save_namespace(namenode)
         namenode.leave_safe_mode()
 
     on_active(lab, save)
@@ -348,8 +346,8 @@ def test_an_image_is_tested_by_loading_it_into_a_namenode(lab: Lab, home: Path, 
 def in_restoring(lab: Lab) -> list[str]:
     """Return leftover staging directories."""
     folders = ["/", "/copy", ROOT, *(f"{ROOT}/day-{n}" for n in range(3))]
-    found = on_active(lab, lambda n: [f"{f}/{e.name}" for f in folders for e in n.listing(f)])
-    return [f for f in found if "bdops-restoring" in f]
+    paths = on_active(lab, lambda n: [f"{f}/{e.name}" for f in folders for e in n.listing(f)])
+    return [f for f in paths if "bdops-restoring" in f]
 
 
 def at(root: str, day: int) -> dict[str, bytes]:
@@ -418,9 +416,9 @@ def test_the_printed_commands_restore_without_hadoop_on_the_hosts(lab: Lab, bdop
     file.write_text(yaml.safe_dump(inventory))
 
     def carried_out(*argv: str) -> None:
-        told = bdops("hdfs", "snapshot", "restore", "one", *argv, *IN_ROOT, "-o", "json", BDOPS_INVENTORY=str(file))
-        assert told.returncode == 3, told.stderr
-        for row in told.json["data"]["commands"]:
+        printed = bdops("hdfs", "snapshot", "restore", "one", *argv, *IN_ROOT, "-o", "json", BDOPS_INVENTORY=str(file))
+        assert printed.returncode == 3, printed.stderr
+        for row in printed.json["data"]["commands"]:
             by_hand(hdfs.program_file(lab, "node4"), row["command"])
 
     beside = ("--path", "day-1", "--to", "/copy/day-1")
@@ -465,7 +463,7 @@ def test_a_full_disk_at_the_destination_is_named_and_nothing_half_counts(
         assert not list(small.glob("two*")) + list(small.glob(".two*"))
 
 
-def test_the_plan_of_a_copy_says_what_is_missing(lab: Lab, bdops: Bdops) -> None:
+def test_a_distcp_plan_reports_unmet_conditions(lab: Lab, bdops: Bdops) -> None:
     snapshot(lab, "one")
 
     def planned(*argv: str) -> Any:
@@ -518,12 +516,12 @@ def test_a_host_that_is_gone_keeps_no_step_open(lab: Lab, in_inventory: bool) ->
     where = {"folder": ROOT, "stage": stage, "items": [], "size_bytes": 0, "made": None, "act": "hdfs-restore-1"}
     disk = {"datanode": gone.name, "entry": "/data/2", "add": True}
     with SshPool() as pool:
-        for act, args, words in (
+        for action, args, words in (
             ("restore-copy", {**copy, **where}, "may still run"),
             ("add-volume", disk, "next start"),
         ):
-            step = Step(id="1", component="hdfs", name="one", acts=(act,), args=args)
-            abandon = HdfsDriver(deployment, pool).act(step, act).abandon
+            step = Step(id="1", component="hdfs", name="one", acts=(action,), args=args)
+            abandon = HdfsDriver(deployment, pool).act(step, action).abandon
             assert abandon
             assert words in str(abandon(step))
     assert not in_restoring(lab)

@@ -88,7 +88,7 @@ def focused_reasons(inventory: Path, hosts: list[str]) -> tuple[dict[str, set[st
     return objects, methods
 
 
-def leftovers(lab: Lab) -> list[Path]:
+def metasave_files(lab: Lab) -> list[Path]:
     return [file for host in hdfs.NAMENODES.values() for file in (hdfs.node(lab, host).folder / "tmp").glob("bdops-*")]
 
 
@@ -140,7 +140,7 @@ def test_under_replicated_blocks_come_from_the_queues(
         assert named.degraded_blocks
         assert {b.file for b in named.degraded_blocks.blocks} >= set(files)
         assert (methods["metaSave"], methods["getListing"]) == (1, 0)
-        assert leftovers(lab) == []
+        assert metasave_files(lab) == []
     finally:
         trees.remove(lab, ROOT)
         faults.await_healthy(lab)
@@ -159,7 +159,7 @@ def test_the_gate_learns_of_a_corrupt_replica_from_metasave(bdops: Any, lab: Lab
             corrupt = metasave.fetch(active, max_blocks=1000, timeout_s=60).corrupt
         block = int(faults.holders(lab, faults.EVERYWHERE)["node1"].removeprefix("blk_"))
         assert corrupt == {block: {f"{lab.host('node3').address}:9866"}}
-        assert leftovers(lab) == []
+        assert metasave_files(lab) == []
     finally:
         bdops("lab", "fault", "hdfs-replica-corrupted", "--heal", "--name", lab.name)
 

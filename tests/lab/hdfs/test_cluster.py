@@ -27,6 +27,7 @@ from bdops.lab.recipe import Fault
 from bdops.transport.hadoop.http import HttpServer
 from bdops.transport.hadoop.rpc import Connection
 from tests.support import requirements
+from tests.support.hdfs.trees import save_namespace
 from tests.support.sampling import faults
 
 pytestmark = pytest.mark.lab("hdfs")
@@ -68,8 +69,8 @@ class TestReading:
         assert state.unread == {}
         # HDFS reports slow DataNodes only with dfs.datanode.peer.stats.enabled.
         assert {name for name in ALL if getattr(state, name) is None} == {"slow_servers"}
-        found = run_checks(COMPONENT.checks, state, component="hdfs", overrides=deployment.checks)
-        assert {r.code: r.summary for r in found if r.severity.value != "ok"} == {}
+        results = run_checks(COMPONENT.checks, state, component="hdfs", overrides=deployment.checks)
+        assert {r.code: r.summary for r in results if r.severity.value != "ok"} == {}
         assert set(COMPONENT.serving(state).values()) == {True}
         assert len(COMPONENT.serving(state)) == 11
 
@@ -111,10 +112,10 @@ class TestReading:
             assert time.monotonic() - started < 3
         finally:
             lab.resume("namenode", host)
-        found = {r.code: r for r in run_checks(COMPONENT.checks, state, component="hdfs")}
-        assert found["HDFS_NAMENODE_DOWN"].severity.value == "critical"
-        assert "no response" in found["HDFS_NAMENODE_DOWN"].objects[0].detail
-        assert found["HDFS_UNDER_REPLICATED"].severity.value == "ok"
+        results = {r.code: r for r in run_checks(COMPONENT.checks, state, component="hdfs")}
+        assert results["HDFS_NAMENODE_DOWN"].severity.value == "critical"
+        assert "no response" in results["HDFS_NAMENODE_DOWN"].objects[0].detail
+        assert results["HDFS_UNDER_REPLICATED"].severity.value == "ok"
 
 
 class TestClients:
@@ -149,12 +150,12 @@ class TestClients:
     def test_an_ordinary_user_may_not_save_the_namespace(self, lab) -> None:
         nobody = Connection(address_of(lab, "active"), 8020, user="nobody", timeout_s=5)
         with nobody as connection, pytest.raises(NotAuthorised, match="nobody"):
-            NameNode(connection).save_namespace(timeout_s=5)
+            save_namespace(NameNode(connection))
 
     def test_a_checkpoint_can_be_made(self, lab, service: Nameservice) -> None:
         service.on_active(lambda n: n.enter_safe_mode())
         try:
-            service.on_active(lambda n: n.save_namespace(timeout_s=30))
+            service.on_active(save_namespace)
         finally:
             service.on_active(lambda n: n.leave_safe_mode())
         assert not service.on_active(lambda n: n.in_safe_mode())
@@ -205,8 +206,8 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
     try:
         put_in = bdops("lab", "fault", fault.name, "--name", lab.name)
         assert put_in.returncode == 0, put_in.stderr
-        found = severities(bdops)
-        assert {code for code in fault.shows if found[code] in ("ok", "unknown")} == set(), found
+        results = severities(bdops)
+        assert {code for code in fault.shows if results[code] in ("ok", "unknown")} == set(), results
     finally:
         healed = bdops("lab", "fault", fault.name, "--heal", "--name", lab.name)
     assert healed.returncode == 0, healed.stderr
@@ -216,8 +217,8 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
 def test_a_file_without_a_good_copy_is_named(bdops, lab) -> None:
     bdops("lab", "fault", "hdfs-missing-block", "--name", lab.name)
     try:
-        found = bdops("hdfs", "check", "-o", "json").json["data"]["checks"]
-        missing = next(r for r in found if r["code"] == "HDFS_MISSING_BLOCKS")
+        results = bdops("hdfs", "check", "-o", "json").json["data"]["checks"]
+        missing = next(r for r in results if r["code"] == "HDFS_MISSING_BLOCKS")
         assert [f["object"] for f in missing["objects"]] == [hdfs_faults.ONLY_COPY]
         rows = bdops("hdfs", "blocks", "--missing", "-o", "json").json["data"]["blocks"]
         assert [r["file"] for r in rows] == [hdfs_faults.ONLY_COPY]

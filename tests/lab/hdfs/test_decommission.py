@@ -40,10 +40,10 @@ LESS = ("--accept-risk", "HDFS_LEAVE_COPIES")
 @pytest.fixture
 def files(lab: Lab) -> Iterator[list[Path]]:
     """Return both NameNodes' exclude files, each with an unrelated entry."""
-    found = [hdfs.exclude_file(lab, host) for host in hdfs.NAMENODES.values()]
-    for file in found:
+    paths = [hdfs.exclude_file(lab, host) for host in hdfs.NAMENODES.values()]
+    for file in paths:
         file.write_text(OTHERS)
-    yield found
+    yield paths
     heal_exclude(lab, None)
 
 
@@ -195,7 +195,7 @@ def test_an_undo_does_not_end_the_decommission_of_another_job(lab: Lab, bdops: B
         state, [e.name for e in state.expected_of("datanode") if e.host == "node4"], steps.MAINTENANCE, 60
     )
     earlier: Any = replace(rest, args={**rest.args, "already": []})
-    assert [one.acts for one in steps.undo_targets(state, [earlier])] == [()]
+    assert [target.acts for target in steps.undo_targets(state, [earlier])] == [()]
 
     assert bdops("jobs", "undo", first, "--yes").returncode == 0
     await_state(lab, "node4", "normal")
@@ -204,9 +204,9 @@ def test_an_undo_does_not_end_the_decommission_of_another_job(lab: Lab, bdops: B
 def test_a_bandwidth_that_was_set_by_hand_outlasts_the_job(lab: Lab) -> None:
     bandwidth = Bandwidth(lab.deployment("hdfs"))
     usual = bandwidth.now()
-    loan = Override(component="hdfs", object="datanodes", key="", previous=str(usual[0]), value="5000")
+    override = Override(component="hdfs", object="datanodes", key="", previous=str(usual[0]), value="5000")
     active(lab, lambda n: n.set_balancer_bandwidth(7000))
     lab.wait("the new bandwidth", lambda: bandwidth.now() == (7000, True), 60)
-    assert "stays" in str(bandwidth.restore(loan))
-    assert bandwidth.restore(replace(loan, value="7000")) is None
+    assert "stays" in str(bandwidth.restore(override))
+    assert bandwidth.restore(replace(override, value="7000")) is None
     lab.wait("the usual bandwidth", lambda: bandwidth.now() == usual, 60)

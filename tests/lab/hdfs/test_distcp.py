@@ -60,7 +60,7 @@ def hadoop(lab: Lab) -> Hadoop:
 
 def content(lab: Lab, root: str) -> dict[str, bytes]:
     """Return all files below a directory, by relative path."""
-    found: dict[str, bytes] = {}
+    contents: dict[str, bytes] = {}
 
     def walk(path: str) -> None:
         for name, entry in on_active(lab, lambda n: list(calls.list_entries(n, path))):
@@ -68,10 +68,10 @@ def content(lab: Lab, root: str) -> dict[str, bytes]:
             if entry.kind == "dir":
                 walk(full)
             else:
-                found[full.removeprefix(f"{root}/")] = read(lab, full)
+                contents[full.removeprefix(f"{root}/")] = read(lab, full)
 
     walk(root)
-    return found
+    return contents
 
 
 def test_the_planned_lines_copy_a_snapshot_and_then_what_changed(
@@ -93,9 +93,9 @@ def test_the_planned_lines_copy_a_snapshot_and_then_what_changed(
     take_snapshot(lab, SOURCE, "two")
     command = planned()
     assert "-diff one two" in command
-    said = hadoop(command)
+    output = hadoop(command)
     assert content(lab, TARGET) == content(lab, SOURCE) != FILES
-    copied = next(line for line in said.splitlines() if "Bytes Copied" in line)
+    copied = next(line for line in output.splitlines() if "Bytes Copied" in line)
     assert int(copied.split("=")[1]) < 1000, "what was renamed is not copied again"
 
 

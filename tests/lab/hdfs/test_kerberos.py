@@ -31,8 +31,8 @@ pytestmark = [pytest.mark.timeout(UP_TIMEOUT_S), pytest.mark.thorough]
 @pytest.fixture(scope="module")
 def servers(home: Path, new_state_dir: Callable[[], Path]) -> Iterator[Lab]:
     load = ("hdfs", "--factor", "0.1")
-    with own_lab("kerberos", ("hdfs", "--kerberos"), load, home=home, state_dir=new_state_dir()) as one:
-        yield one
+    with own_lab("kerberos", ("hdfs", "--kerberos"), load, home=home, state_dir=new_state_dir()) as secure_lab:
+        yield secure_lab
 
 
 @pytest.fixture
@@ -102,7 +102,7 @@ def clients(lab: Lab) -> Iterator[list[str]]:
             thread.join()
 
 
-def test_a_restore_under_load_outlives_its_tickets_with_a_keytab_and_says_what_is_missing_without(
+def test_a_restore_outlives_its_tickets_with_a_keytab_and_pauses_without(
     servers: Lab, home: Path, run: Callable[..., Ran], tmp_path: Path, short_tickets: None
 ) -> None:
     program = tmp_path / "hadoop"
@@ -147,7 +147,7 @@ def test_a_restore_under_load_outlives_its_tickets_with_a_keytab_and_says_what_i
     assert not wrong
 
 
-def test_without_a_ticket_it_says_what_to_do(servers: Lab, run: Callable[..., Ran], tmp_path: Path) -> None:
+def test_a_missing_ticket_is_explained(servers: Lab, run: Callable[..., Ran], tmp_path: Path) -> None:
     without = changed(servers, tmp_path, lambda component: component["kerberos"].pop("keytab"))
     done = run("status", BDOPS_INVENTORY=str(without), KRB5CCNAME=f"FILE:{tmp_path}/none")
     assert done.returncode == 3
@@ -161,8 +161,8 @@ def test_a_server_that_claims_another_name_is_rejected(servers: Lab, run: Callab
     def rename(component: dict[str, Any]) -> None:
         component["instances"]["node1/namenode"]["server_name"] = "node9.lab.test"
 
-    said = run("status", BDOPS_INVENTORY=str(changed(servers, tmp_path, rename))).stdout
-    assert "claims to be hdfs/node1.lab.test" in said
+    output = run("status", BDOPS_INVENTORY=str(changed(servers, tmp_path, rename))).stdout
+    assert "claims to be hdfs/node1.lab.test" in output
 
 
 def test_a_hung_kdc_times_out(servers: Lab, run: Callable[..., Ran]) -> None:

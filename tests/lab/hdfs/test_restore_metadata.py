@@ -109,7 +109,7 @@ def test_quotas_storage_policies_and_erasure_coding_are_restored(lab: Lab, bdops
     def policies(path: str) -> tuple[object, ...]:
         status = webhdfs(lab, "GET", path, "GETFILESTATUS")["FileStatus"]
         usage = webhdfs(lab, "GET", path, "GETQUOTAUSAGE")["QuotaUsage"]
-        by_type = {name: found["quota"] for name, found in usage["typeQuota"].items()}
+        by_type = {name: quota["quota"] for name, quota in usage["typeQuota"].items()}
         return status["storagePolicy"], status.get("ecPolicy"), usage["quota"], usage["spaceQuota"], by_type
 
     before = {path: policies(path) for path in (*PATHS, coded)}
@@ -159,7 +159,9 @@ def test_the_printed_commands_restore_access_too(lab: Lab, bdops: Bdops, tmp_pat
     printed = bdops(*RESTORE, *QUARTER, "-o", "json", BDOPS_INVENTORY=str(file))
     for row in printed.json["data"]["commands"]:
         by_hand(hdfs.program_file(lab, "node4"), f"cd {tmp_path} && {row['command']}")
-    assert {path: found[:2] for path, found in metadata(lab).items()} == {p: found[:2] for p, found in before.items()}
+    assert {path: values[:2] for path, values in metadata(lab).items()} == {
+        p: values[:2] for p, values in before.items()
+    }
     assert not (tmp_path / "X").exists()
 
 

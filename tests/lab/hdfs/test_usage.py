@@ -50,9 +50,9 @@ def test_a_quota_near_its_limit_is_listed_first_and_fails_the_check(lab: Lab, bd
         if quota:
             options = {"op": "SETQUOTA", "namespacequota": quota}
             WebFiles.of(lab.deployment("hdfs")).on_active("PUT", f"{TOP}/{name}", options)
-    found = data(bdops, "quotas", f"{TOP}/*")
-    assert [(r["path"], r["used_percent"]) for r in found["quotas"]] == [(f"{TOP}/full", 100), (f"{TOP}/roomy", 2)]
-    assert found["without a quota"] == f"{TOP}/free"
+    report = data(bdops, "quotas", f"{TOP}/*")
+    assert [(r["path"], r["used_percent"]) for r in report["quotas"]] == [(f"{TOP}/full", 100), (f"{TOP}/roomy", 2)]
+    assert report["without a quota"] == f"{TOP}/free"
     content = yaml.safe_load(lab.inventory.read_text())
     content["clusters"][lab.name]["components"]["hdfs"]["quota_dirs"] = [f"{TOP}/full"]
     (tmp_path / "inventory.yaml").write_text(yaml.safe_dump(content))
@@ -63,9 +63,9 @@ def test_a_quota_near_its_limit_is_listed_first_and_fails_the_check(lab: Lab, bd
 def test_small_files_are_added_up_by_folder(lab: Lab, bdops: Bdops) -> None:
     for path, size in (("a/x/1", 0), ("a/y/2", 0), ("a/3", 2000), ("b/4", 0)):
         web.write(lab, f"{TOP}/{path}", b"x" * size)
-    found = data(bdops, "small-files", TOP, "--depth", "1", "--smaller-than", "1kB")
-    assert [(r["path"], r["small"], r["files"]) for r in found["folders"]] == [(f"{TOP}/a", 2, 3), (f"{TOP}/b", 1, 1)]
-    assert found["complete"]
+    report = data(bdops, "small-files", TOP, "--depth", "1", "--smaller-than", "1kB")
+    assert [(r["path"], r["small"], r["files"]) for r in report["folders"]] == [(f"{TOP}/a", 2, 3), (f"{TOP}/b", 1, 1)]
+    assert report["complete"]
 
 
 @pytest.mark.thorough  # three jobs

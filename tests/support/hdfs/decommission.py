@@ -13,9 +13,9 @@ def await_state(lab: Lab, host: str, wanted: str) -> None:
 
 def states(lab: Lab, host: str) -> set[str]:
     """Return the admin states that the NameNodes report for a DataNode."""
-    found = set()
+    admin_states = set()
     for nn in hdfs.NAMENODES:
         with hdfs.namenode(lab, nn).connection as connection:
             reports = hdfs.NameNode(connection).datanode_reports()
-        found |= {d.admin_state for d in reports if d.address == lab.host(host).address}
-    return found
+        admin_states |= {d.admin_state for d in reports if d.address == lab.host(host).address}
+    return admin_states

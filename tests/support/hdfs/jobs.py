@@ -32,12 +32,12 @@ def compiled_clients(lab: Lab, folder: Path) -> list[str]:
     argv = [java.require("javac"), "-proc:none", "-cp", lab.class_path("hdfs"), "-d", str(folder), str(SOURCE)]
     lab.run_java(argv, timeout_s=120)
     (folder / "quiet.properties").write_text(QUIET)
-    one = hdfs.node(lab, "node1")
+    first_node = hdfs.node(lab, "node1")
     return lab.java(
         heap_mb=160,
-        class_path=f"{folder}:{one.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs')}",
+        class_path=f"{folder}:{first_node.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs')}",
         main="HdfsObserver",
-        options=[f"-Dbdops.address={one.address}", f"-Dlog4j.configuration=file:{folder / 'quiet.properties'}"],
+        options=[f"-Dbdops.address={first_node.address}", f"-Dlog4j.configuration=file:{folder / 'quiet.properties'}"],
     )
 
 

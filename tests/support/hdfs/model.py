@@ -155,8 +155,8 @@ def state_of(world: World) -> HdfsState:
             ),
             *(
                 ExpectedInstance(name=f"c/hdfs/nn{n}/{role}", role=role, host=f"nn{n}", address=f"10.0.1.{n}", port=1)  # type: ignore[arg-type]
-                for role, those in (("namenode", world.namenodes), ("zkfc", world.zkfcs[: len(world.namenodes)]))
-                for n in range(len(those))
+                for role, members in (("namenode", world.namenodes), ("zkfc", world.zkfcs[: len(world.namenodes)]))
+                for n in range(len(members))
             ),
             *(
                 ExpectedInstance(
@@ -224,8 +224,8 @@ def state_of(world: World) -> HdfsState:
     )
 
 
-def _counts(found: list[int]) -> BlockCounts:
-    low, highest, missing, badly, total = found
+def _counts(values: list[int]) -> BlockCounts:
+    low, highest, missing, badly, total = values
     return BlockCounts(
         low_redundancy=low,
         highest_priority=highest,

@@ -6,9 +6,10 @@ import os
 import subprocess
 from pathlib import Path
 
-from bdops.components.hdfs.client.namenode import NameNode
+from bdops.components.hdfs.client.namenode import CLIENT, NameNode
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.lab.faults import active as on_active
+from bdops.components.hdfs.proto import hdfs_pb2 as pb
 from bdops.components.hdfs.snapshots import calls
 from bdops.lab.lab import Lab
 
@@ -28,8 +29,8 @@ def remove(lab: Lab, *paths: str) -> None:
     def on_namenode(namenode: NameNode) -> None:
         for root in calls.snapshot_roots(namenode):
             if root.path in paths:
-                for one in calls.list_snapshots(namenode, root.path):
-                    calls.delete_snapshot(namenode, root.path, one.name)
+                for snapshot in calls.list_snapshots(namenode, root.path):
+                    calls.delete_snapshot(namenode, root.path, snapshot.name)
                 calls.disallow_snapshots(namenode, root.path)
         for path in paths:
             calls.delete_path(namenode, path)
@@ -43,6 +44,12 @@ def by_hand(program: Path, line: str, **env: str) -> str:
     done = subprocess.run(
         ["sh", "-c", line], env={**os.environ, "PATH": path, **env}, capture_output=True, text=True, timeout=180
     )
-    said = done.stdout + done.stderr
-    assert done.returncode == 0, f"{line}: {said[-4000:]}"
-    return said
+    output = done.stdout + done.stderr
+    assert done.returncode == 0, f"{line}: {output[-4000:]}"
+    return output
+
+
+def save_namespace(namenode: NameNode) -> None:
+    """Write a checkpoint. The NameNode must be in safe mode."""
+    request = pb.SaveNamespaceRequestProto()
+    namenode.connection.call(CLIENT, "saveNamespace", request, pb.SaveNamespaceResponseProto, timeout_s=60)

@@ -71,7 +71,7 @@ def test_the_same_error_on_several_servers_is_merged() -> None:
     assert (evidence.servers, evidence.times) == (("a", "b"), 7)
 
 
-def test_the_last_error_of_a_stopped_server_counts_at_any_age_unless_it_was_told_to_stop() -> None:
+def test_the_last_error_of_a_stopped_server_counts_at_any_age_unless_the_stop_was_requested() -> None:
     assert [item.age_s for item in stopped_server_evidence(tail(unknown_error(1), 9000), YARN)] == [9000]
     assert stopped_server_evidence(tail(unknown_error(1) + at(2, "ERROR RECEIVED SIGNAL 15: SIGTERM")), YARN) == []
 

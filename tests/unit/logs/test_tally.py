@@ -77,9 +77,9 @@ def test_errors_that_all_differ_have_the_findings_of_one_window(shape: str) -> N
     ],
 )
 def test_lines_far_apart_affect_each_other(lines: list[str], counts: list[int]) -> None:
-    found = findings(lines)
-    assert found == in_one_window(lines)
-    assert [times for _, times, _ in found] == counts
+    matches = findings(lines)
+    assert matches == in_one_window(lines)
+    assert [times for _, times, _ in matches] == counts
 
 
 @pytest.mark.usefixtures("small_windows")
@@ -98,8 +98,8 @@ def test_memory_does_not_grow_with_the_matches() -> None:
 
 def test_a_search_counts_lines_with_any_characters() -> None:
     lines = ["größer " * 20, "", "\ud800 非法指令", "disk full", "full"]
-    found = TextSearch(["disk full", "full", "非法"]).lines_by_text(lines)
-    assert found == {"disk full": [3], "full": [3, 4], "非法": [2]}
+    matches = TextSearch(["disk full", "full", "非法"]).lines_by_text(lines)
+    assert matches == {"disk full": [3], "full": [3, 4], "非法": [2]}
 
 
 def test_a_tail_is_limited_by_lines_and_by_characters() -> None:

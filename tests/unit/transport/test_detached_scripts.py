@@ -38,38 +38,38 @@ class Shell:
         )
         return done.stdout + done.stderr
 
-    def start(self, act: str, *argv: str) -> str:
-        return self.run(detached_scripts.START, detached_scripts.RUNNER, str(self.work), act, *argv).decode().strip()
+    def start(self, run_id: str, *argv: str) -> str:
+        return self.run(detached_scripts.START, detached_scripts.RUNNER, str(self.work), run_id, *argv).decode().strip()
 
-    def read(self, act: str, first: int = 0) -> Answer:
-        said = self.run(detached_scripts.READ, str(self.work), act, str(first))
-        found = parse_detached(said)
-        assert found, said
-        return found
+    def read(self, run_id: str, first: int = 0) -> Answer:
+        response = self.run(detached_scripts.READ, str(self.work), run_id, str(first))
+        result = parse_detached(response)
+        assert result, response
+        return result
 
-    def forget(self, act: str) -> None:
-        assert self.run(detached_scripts.FORGET, str(self.work), act) == b""
+    def forget(self, run_id: str) -> None:
+        assert self.run(detached_scripts.FORGET, str(self.work), run_id) == b""
 
-    def until(self, act: str, state: str) -> Answer:
-        return eventually(lambda: self.read(act), lambda found: found[0] == state)
+    def until(self, run_id: str, state: str) -> Answer:
+        return eventually(lambda: self.read(run_id), lambda result: result[0] == state)
 
-    def leader(self, act: str) -> int:
-        return int(str((self.folder(act) / "pid").readlink()).split(":")[0])
+    def leader(self, run_id: str) -> int:
+        return int(str((self.folder(run_id) / "pid").readlink()).split(":")[0])
 
-    def folder(self, act: str) -> Path:
-        return self.work / "acts" / act
+    def folder(self, run_id: str) -> Path:
+        return self.work / "acts" / run_id
 
 
 def eventually(ask: Callable[[], T], wanted: Callable[[T], bool]) -> T:
     deadline = time.monotonic() + DEADLINE_S
-    while not wanted(found := ask()):
-        assert time.monotonic() < deadline, found
+    while not wanted(result := ask()):
+        assert time.monotonic() < deadline, result
         time.sleep(0.02)
-    return found
+    return result
 
 
-def output(found: Answer) -> bytes:
-    return b"".join(content for _, content in sorted(found[3]))
+def output(result: Answer) -> bytes:
+    return b"".join(content for _, content in sorted(result[3]))
 
 
 SHELLS = [name for name in ("dash", "bash", "busybox") if shutil.which(name)]
@@ -91,9 +91,9 @@ def shell(request: pytest.FixtureRequest, tmp_path: Path) -> Shell:
 
 def test_a_command_leaves_its_status_and_output(shell: Shell) -> None:
     assert shell.start("a", "sh", "-c", "echo out; echo err >&2; exit 7") == "started"
-    state, started, exit_status, _ = found = shell.until("a", "ended")
+    state, started, exit_status, _ = result = shell.until("a", "ended")
     assert (state, started, exit_status) == ("ended", True, 7)
-    assert output(found) == b"out\nerr\n"
+    assert output(result) == b"out\nerr\n"
 
 
 def test_arguments_arrive_unchanged(shell: Shell) -> None:
@@ -111,9 +111,9 @@ def test_shell_builtins_and_functions_are_not_run(shell: Shell, name: str) -> No
 def test_a_command_has_its_own_session_the_callers_umask_and_no_terminal_or_input(shell: Shell) -> None:
     shell.start("a", "/bin/sh", "-c", "umask; cat; cut -d' ' -f6,7 /proc/self/stat")
     umask, session = output(shell.until("a", "ended")).decode().splitlines()
-    mine = os.umask(0o022)
-    os.umask(mine)
-    assert int(umask, 8) == mine
+    previous_umask = os.umask(0o022)
+    os.umask(previous_umask)
+    assert int(umask, 8) == previous_umask
     sid, terminal = session.split()
     assert terminal == "0"
     assert int(sid) != os.getsid(0)
@@ -129,19 +129,19 @@ def test_a_command_can_be_interrupted(shell: Shell) -> None:
 
 def test_a_running_or_finished_command_is_not_run_again(shell: Shell, tmp_path: Path) -> None:
     log = tmp_path / "log"
-    act = ("sh", "-c", f"echo ran >>{log}; sleep 0.3")
-    assert shell.start("a", *act) == "started"
-    assert shell.start("a", *act) == "adopted"
+    argv = ("sh", "-c", f"echo ran >>{log}; sleep 0.3")
+    assert shell.start("a", *argv) == "started"
+    assert shell.start("a", *argv) == "adopted"
     shell.until("a", "ended")
-    assert shell.start("a", *act) == "adopted"
+    assert shell.start("a", *argv) == "adopted"
     assert log.read_text() == "ran\n"
 
 
 def test_only_one_of_many_concurrent_starts_runs(shell: Shell, tmp_path: Path) -> None:
     log = tmp_path / "log"
     with ThreadPoolExecutor(8) as threads:
-        said = list(threads.map(lambda _: shell.start("a", "sh", "-c", f"echo ran >>{log}"), range(16)))
-    assert sorted(said) == ["adopted"] * 15 + ["started"]
+        response = list(threads.map(lambda _: shell.start("a", "sh", "-c", f"echo ran >>{log}"), range(16)))
+    assert sorted(response) == ["adopted"] * 15 + ["started"]
     shell.until("a", "ended")
     assert log.read_text() == "ran\n"
 
@@ -177,12 +177,12 @@ def test_a_killed_command_is_lost(shell: Shell) -> None:
 def test_a_command_survives_the_death_of_its_runner(shell: Shell) -> None:
     shell.start("a", "sh", "-c", "echo before; sleep 3; echo after")
     # Wait until the runner has started the command, or the command is correctly reported as lost.
-    eventually(lambda: output(shell.read("a")), lambda said: said == b"before\n")
+    eventually(lambda: output(shell.read("a")), lambda response: response == b"before\n")
     os.kill(shell.leader("a"), signal.SIGKILL)
     assert shell.read("a")[:2] == ("running", True)
-    found = shell.until("a", "ended")
-    assert found[2] == 0
-    assert output(found) == b"before\nafter\n"
+    result = shell.until("a", "ended")
+    assert result[2] == 0
+    assert output(result) == b"before\nafter\n"
 
 
 def session_of(pid: int) -> int:
@@ -194,12 +194,12 @@ def session_of(pid: int) -> int:
 
 def test_a_signal_reaches_only_the_commands_session(shell: Shell, tmp_path: Path) -> None:
     script = f"sleep 300 & echo $! >{tmp_path}/child; wait"
-    for act in ("one", "other"):
-        assert shell.start(act, "sh", "-c", script) == "started"
+    for run_id in ("one", "other"):
+        assert shell.start(run_id, "sh", "-c", script) == "started"
         eventually((tmp_path / "child").exists, bool)
-        (tmp_path / "child").rename(tmp_path / act)
+        (tmp_path / "child").rename(tmp_path / run_id)
     assert shell.run(detached_scripts.SIGNAL, str(shell.work), "one", "TERM") == b""
-    assert eventually(lambda: shell.read("one"), lambda found: found[0] != "running")[0] in ("lost", "ended")
+    assert eventually(lambda: shell.read("one"), lambda result: result[0] != "running")[0] in ("lost", "ended")
     child = int((tmp_path / "one").read_text())
     eventually(lambda: Path(f"/proc/{child}/stat").exists(), lambda there: not there)
     assert shell.read("other")[0] == "running"
@@ -222,12 +222,12 @@ def test_a_signal_gives_the_shells_exit_status(shell: Shell) -> None:
 
 def test_only_the_end_of_the_output_is_kept_on_the_host(shell: Shell) -> None:
     shell.start("a", "seq", "300000")
-    found = shell.until("a", "ended")
-    kept = output(found)
+    result = shell.until("a", "ended")
+    kept = output(result)
     assert kept.endswith(b"299999\n300000\n")
     assert PIECE_BYTES <= len(kept) < 3 * PIECE_BYTES
     whole = "".join(f"{n}\n" for n in range(1, 300001)).encode()
-    first = min(first for first, _ in found[3])
+    first = min(first for first, _ in result[3])
     assert kept == whole[first:]
     assert output(shell.read("a", len(whole) - 10)) == whole[-10:]
     assert shell.read("a", len(whole))[3] == []
@@ -237,17 +237,17 @@ def test_a_child_that_keeps_the_output_open_neither_delays_the_end_nor_is_killed
     go, log = tmp_path / "go", tmp_path / "log"
     child = f"while [ ! -e {go} ]; do sleep 0.1; done; echo alive; echo alive && echo survived >{log}"
     shell.start("a", "sh", "-c", f"echo done; ({child}) & ")
-    found = shell.until("a", "ended")
-    assert (found[2], output(found)) == (0, b"done\n")
+    result = shell.until("a", "ended")
+    assert (result[2], output(result)) == (0, b"done\n")
     shell.forget("a")
     go.touch()
     eventually(log.exists, bool)
 
 
 def test_a_forgotten_command_leaves_no_files(shell: Shell) -> None:
-    for act in ("a", "b"):
-        shell.start(act, "true")
-        shell.until(act, "ended")
+    for run_id in ("a", "b"):
+        shell.start(run_id, "true")
+        shell.until(run_id, "ended")
     shell.forget("a")
     assert shell.read("a")[:2] == ("absent", False)
     assert shell.folder("b").is_dir()
@@ -281,9 +281,9 @@ def test_a_symlink_in_place_of_a_directory_is_not_followed(shell: Shell, tmp_pat
 def test_a_directory_that_cannot_be_created_is_reported(shell: Shell, tmp_path: Path) -> None:
     shell.work = tmp_path / "file" / "work"
     (tmp_path / "file").touch()
-    said = shell.start("a", "true")
-    assert said.startswith("failed: ")
-    assert "file" in said
+    response = shell.start("a", "true")
+    assert response.startswith("failed: ")
+    assert "file" in response
 
 
 def test_a_truncated_piece_ends_the_output() -> None:

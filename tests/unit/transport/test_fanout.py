@@ -53,10 +53,10 @@ def test_parallelism_is_limited() -> None:
 
 
 def test_a_failed_batch_is_the_last() -> None:
-    one, two, three = targets(2), targets(4)[2:], targets(5)[4:]
-    assert outcomes([one, two, three], {"n2": OperationFailed("no")}) == ["ok", "ok", "failed", "ok", "not_run"]
-    assert outcomes([one, two, three], {"n2": Unreachable("no")}) == ["ok", "ok", "unreachable", "ok", "not_run"]
-    assert outcomes([one, two, three], {"n2": OperationFailed("no")}, keep_going=True)[-1] == "ok"
+    first, two, three = targets(2), targets(4)[2:], targets(5)[4:]
+    assert outcomes([first, two, three], {"n2": OperationFailed("no")}) == ["ok", "ok", "failed", "ok", "not_run"]
+    assert outcomes([first, two, three], {"n2": Unreachable("no")}) == ["ok", "ok", "unreachable", "ok", "not_run"]
+    assert outcomes([first, two, three], {"n2": OperationFailed("no")}, keep_going=True)[-1] == "ok"
 
 
 def test_a_value_may_be_a_failure() -> None:

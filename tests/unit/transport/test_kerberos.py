@@ -28,8 +28,8 @@ from tests.support.realm import running_realm
 
 @pytest.fixture(scope="module")
 def realm(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Lab]:
-    with running_realm(tmp_path_factory.mktemp("kdc"), ["hdfs"], [kdc.OPERATOR, "old"], eventually) as one:
-        yield one
+    with running_realm(tmp_path_factory.mktemp("kdc"), ["hdfs"], [kdc.OPERATOR, "old"], eventually) as running:
+        yield running
 
 
 def settings(of: Lab, **changes: object) -> Kerberos:
@@ -68,7 +68,7 @@ def test_a_keytab_gets_a_ticket_for_a_server(realm: Lab) -> None:
         ),
     ],
 )
-def test_a_refusal_says_what_to_do(
+def test_a_refusal_has_a_hint(
     realm: Lab,
     monkeypatch: pytest.MonkeyPatch,
     changes: dict[str, str],

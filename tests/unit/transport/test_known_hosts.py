@@ -30,7 +30,7 @@ def keys(tmp_path: Path, text: str, address: str = "10.0.0.1", port: int = 22) -
 
 
 @pytest.mark.parametrize(
-    ("names", "address", "port", "found"),
+    ("names", "address", "port", "applies"),
     [
         ("10.0.0.1", "10.0.0.1", 22, True),
         ("10.0.0.1", "10.0.0.10", 22, False),
@@ -53,9 +53,9 @@ def keys(tmp_path: Path, text: str, address: str = "10.0.0.1", port: int = 22) -
     ],
 )
 def test_a_line_applies_to_the_hosts_that_it_names(
-    tmp_path: Path, names: str, address: str, port: int, found: bool
+    tmp_path: Path, names: str, address: str, port: int, applies: bool
 ) -> None:
-    assert bool(keys(tmp_path, f"{names} ssh-ed25519 {KEY_A} a comment\n", address, port)) == found
+    assert bool(keys(tmp_path, f"{names} ssh-ed25519 {KEY_A} a comment\n", address, port)) == applies
 
 
 def test_all_keys_of_a_host_are_found_in_order(tmp_path: Path) -> None:
@@ -126,6 +126,6 @@ def test_the_fingerprint_matches_openssh() -> None:
 def test_hashed_lines_of_several_hosts_are_found_again_and_again(tmp_path: Path) -> None:
     path = tmp_path / "known_hosts"
     path.write_text(f"{hashed('a')} ssh-ed25519 {KEY_A}\n{hashed('b')} ssh-ed25519 {KEY_B}\n")
-    found = [known_keys(path, name, 22) for name in ("a", "b", "a", "b", "c")]
+    keys = [known_keys(path, name, 22) for name in ("a", "b", "a", "b", "c")]
     a, b = (KnownKey("ssh-ed25519", A),), (KnownKey("ssh-ed25519", B),)
-    assert found == [a, b, a, b, ()]
+    assert keys == [a, b, a, b, ()]

@@ -38,7 +38,7 @@ def hosts(tmp_path_factory: pytest.TempPathFactory, eventually: Eventually) -> I
 def home(tmp_path: Path, hosts: tuple[Host, Host]) -> Path:
     """A home with an inventory and a broker log on each host. SSH is disabled for `pod`."""
 
-    def told(host: Host, **more: str) -> dict[str, object]:
+    def host_entry(host: Host, **more: str) -> dict[str, object]:
         ssh = {"user": host.ssh.user, "port": SSH_PORT, "keys": host.ssh.keys, "known_hosts": host.ssh.known_hosts}
         return {"address": host.address, "ssh": {**ssh, "agent": False, **more}}
 
@@ -47,7 +47,11 @@ def home(tmp_path: Path, hosts: tuple[Host, Host]) -> Path:
         (tmp_path / name / "server.log").write_text(f"first\nsecond of {name}\n")
         (tmp_path / name / "kafka-gc.log").write_text("not this one\n")
     kafka = {"hosts": "*", "instances": {name: {"log_dir": str(tmp_path / name)} for name in ("gate", "inner")}}
-    named = {"gate": told(hosts[0]), "inner": told(hosts[1], jump="gate"), "pod": {"address": "::1", "ssh": "none"}}
+    named = {
+        "gate": host_entry(hosts[0]),
+        "inner": host_entry(hosts[1], jump="gate"),
+        "pod": {"address": "::1", "ssh": "none"},
+    }
     inventory = {"version": 1, "clusters": {"prod": {"hosts": named, "components": {"kafka": kafka}}}}
     (tmp_path / "inventory.yaml").write_text(json.dumps(inventory))
     return tmp_path
@@ -138,6 +142,6 @@ def test_paths_with_spaces_and_percent_signs_get_through_two_jumps(hosts: tuple[
 
 def test_an_unknown_host_key_is_refused_also_for_the_jump_host(hosts: tuple[Host, Host]) -> None:
     gate, inner = hosts
-    stranger = replace(gate, ssh=replace(gate.ssh, known_hosts=inner.ssh.known_hosts))
-    for done in (ssh(stranger), ssh(inner, stranger)):
+    unknown_host = replace(gate, ssh=replace(gate.ssh, known_hosts=inner.ssh.known_hosts))
+    for done in (ssh(unknown_host), ssh(inner, unknown_host)):
         assert (done.returncode, "Host key verification failed" in done.stderr) == (255, True), done.stderr

@@ -51,7 +51,7 @@ def test_hosts_without_ssh_are_left_out_of_the_checks(tmp_path: Path) -> None:
     assert list(run_checks(COMPONENT.checks, replace(state, serving={}), component="host")) == []
 
 
-def test_a_command_that_needs_ssh_says_so(tmp_path: Path) -> None:
+def test_a_command_that_needs_ssh_reports_that(tmp_path: Path) -> None:
     cluster = cluster_of(tmp_path, INVENTORY)
     with SshPool(cluster.hosts) as pool, pytest.raises(Unreachable, match="disables SSH") as raised:
         pool.run(cluster.hosts[0], ["true"], timeout_s=5)
@@ -102,11 +102,11 @@ def test_a_size_that_can_never_be_read_skips_the_check(tmp_path: Path, ssh: str,
     """Brokers before Kafka 3.3 do not report it. A permanent UNKNOWN would hide real problems."""
     text = INVENTORY.replace("ssh: none", f"ssh: {ssh}").replace("{k1: , k2: {ssh: {port: 22}}}", "{127.0.0.1: }")
     (kafka,) = cluster_of(tmp_path, text).deployments
-    told = [LogDir(broker=1, path="/data", replicas={"t-0": 5})]
-    dirs = with_sizes(told, {1: kafka.instances[0]}, hosts=[kafka.instances[0].host], timeout_s=5)
+    log_dirs = [LogDir(broker=1, path="/data", replicas={"t-0": 5})]
+    dirs = with_sizes(log_dirs, {1: kafka.instances[0]}, hosts=[kafka.instances[0].host], timeout_s=5)
     state = KafkaState(cluster="managed", taken_at=datetime.now(UTC), log_dirs=dirs)
-    found = run_checks([c for c in KAFKA.checks if c.code == "KAFKA_DISK_USE"], state, component="kafka")
-    assert [r.code for r in found] == codes
+    results = run_checks([c for c in KAFKA.checks if c.code == "KAFKA_DISK_USE"], state, component="kafka")
+    assert [r.code for r in results] == codes
 
 
 @pytest.mark.parametrize(

@@ -25,10 +25,10 @@ def stat(pid: int, ticks: int, state: str = "S", name: str = "java") -> str:
 
 
 def test_a_process_is_identified_by_pid_start_and_boot() -> None:
-    found = parse_identities(answer(f"@process 3 {stat(77, 12345)}"), HOST)
+    parsed = parse_identities(answer(f"@process 3 {stat(77, 12345)}"), HOST)
     started = datetime(2023, 11, 14, 22, 15, 23, 450000, UTC)
-    assert found == {3: ProcessIdentity(77, 12345, BOOT, started)}
-    identity = found[3]
+    assert parsed == {3: ProcessIdentity(77, 12345, BOOT, started)}
+    identity = parsed[3]
     assert isinstance(identity, ProcessIdentity)
     assert identity.started_at == started
 
@@ -41,9 +41,9 @@ def test_a_clock_change_does_not_change_the_identity() -> None:
 
 @pytest.mark.parametrize("name", ["a) S 1 (b", "with spaces", "(", ")"])
 def test_the_program_name_may_contain_any_character(name: str) -> None:
-    found = parse_identities(answer(f"@process 0 {stat(77, 12345, name=name)}"), HOST)[0]
-    assert isinstance(found, ProcessIdentity)
-    assert found.start_ticks == 12345
+    parsed = parse_identities(answer(f"@process 0 {stat(77, 12345, name=name)}"), HOST)[0]
+    assert isinstance(parsed, ProcessIdentity)
+    assert parsed.start_ticks == 12345
 
 
 @pytest.mark.parametrize("state", ["Z", "X"])

@@ -186,9 +186,9 @@ def test_a_failed_query_is_unknown_with_its_error(service: Service) -> None:
 
 
 def test_a_sudo_warning_is_not_a_failure() -> None:
-    said = "sudo: unable to resolve host node1: Name or service not known\n"
-    assert state_of(SUPERVISED, f"{said}kafka   RUNNING   pid 12, uptime 0:00:12\n", 3)[0] == "running"
-    assert state_of(OWN, f"{said}is stopped\n", 3)[0] == "stopped"
+    warning = "sudo: unable to resolve host node1: Name or service not known\n"
+    assert state_of(SUPERVISED, f"{warning}kafka   RUNNING   pid 12, uptime 0:00:12\n", 3)[0] == "running"
+    assert state_of(OWN, f"{warning}is stopped\n", 3)[0] == "stopped"
 
 
 @pytest.mark.parametrize(

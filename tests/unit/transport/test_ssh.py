@@ -123,7 +123,7 @@ def test_concurrent_connects_are_limited(tmp_path: Path) -> None:
     assert MAX_CONNECTS // 2 <= server.most <= MAX_CONNECTS * 1.25
 
 
-def test_a_timeout_while_waiting_for_a_slot_says_so() -> None:
+def test_a_timeout_while_waiting_for_a_slot_names_that_phase() -> None:
     with Silent().running() as server, SshPool() as pool:
         hosts = [
             Host(

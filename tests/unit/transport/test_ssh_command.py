@@ -39,13 +39,13 @@ def test_a_finished_commands_output_is_read_even_after_the_deadline() -> None:
         assert channel.status_event.wait(30)
         while not channel.closed:
             time.sleep(0.01)
-        found: list[object] = []
+        results: list[object] = []
         late = time.monotonic() - 1
-        reader = threading.Thread(target=lambda: found.append(_collect(channel, late, 100, None)), daemon=True)
+        reader = threading.Thread(target=lambda: results.append(_collect(channel, late, 100, None)), daemon=True)
         reader.start()
         reader.join(5)
-        assert found
-        (stdout, _, _), _, ended = found[0]  # type: ignore[misc]
+        assert results
+        (stdout, _, _), _, ended = results[0]  # type: ignore[misc]
         assert (bytes(stdout), ended) == (b"hello", True)
     finally:
         client.close()

@@ -89,10 +89,10 @@ def test_settings_match_openssh(tmp_path: Path, word: str) -> None:
 
 def test_tokens_are_expanded(tmp_path: Path) -> None:
     text = "IdentityFile %d/%u/%n/%%\nUserKnownHostsFile ~/known-%h\nHost x\nHostName %h.example.com\nUser me"
-    found = settings(tmp_path, text, "x")
-    assert found["keys"] == (f"{Path.home()}/{getpass.getuser()}/x/%",)
-    assert found["known_hosts"] == f"{Path.home()}/known-x.example.com"
-    assert found["address"] == "x.example.com"
+    expanded = settings(tmp_path, text, "x")
+    assert expanded["keys"] == (f"{Path.home()}/{getpass.getuser()}/x/%",)
+    assert expanded["known_hosts"] == f"{Path.home()}/known-x.example.com"
+    assert expanded["address"] == "x.example.com"
 
 
 @pytest.mark.parametrize("option", ["PasswordAuthentication", "KbdInteractiveAuthentication"])
@@ -187,14 +187,14 @@ def test_the_inventory_wins_over_the_ssh_config(tmp_path: Path) -> None:
     config = tmp_path / "config"
     config.write_text("Host node1\n HostName 10.0.0.1\n Port 2201\n User ops\nHost 10.9.*\n User other\n Port 9\n")
     loaded = load(tmp_path, INVENTORY.replace("CONFIG", str(config)))
-    one, two = loaded.clusters[0].hosts
+    first, two = loaded.clusters[0].hosts
     # The inventory sets port 22 explicitly, although it is the default.
-    assert (one.address, one.ssh.port, one.ssh.user) == ("10.0.0.1", 22, "ops")
+    assert (first.address, first.ssh.port, first.ssh.user) == ("10.0.0.1", 22, "ops")
     assert (two.address, two.ssh.port, two.ssh.user) == ("10.9.9.9", 22, "mine")
-    said = loaded.origins.explain("c/node1", "ssh.user").said
-    assert (said.value, said.level) == ("ops", f"ssh_config {config}")
-    assert said.origin
-    assert said.origin.line == 4
+    origin = loaded.origins.explain("c/node1", "ssh.user").said
+    assert (origin.value, origin.level) == ("ops", f"ssh_config {config}")
+    assert origin.origin
+    assert origin.origin.line == 4
 
 
 def test_an_ssh_config_that_is_not_supported_is_an_error_of_the_inventory_with_both_lines(tmp_path: Path) -> None:

@@ -55,24 +55,24 @@ def realm(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., ob
     if not has_gssapi():
         requirements.missing("no sshd with GSSAPI here")
     with (
-        running_realm(tmp_path_factory.mktemp("kdc"), ["host"], [ME, "stranger"], eventually) as one,
+        running_realm(tmp_path_factory.mktemp("kdc"), ["host"], [ME, "stranger"], eventually) as running,
         ExitStack() as servers,
     ):
-        hosts.prepare_hosts(one.folder, one.hosts)
+        hosts.prepare_hosts(running.folder, running.hosts)
         for name, options in OPTIONS.items():
-            host = one.host(name)
+            host = running.host(name)
             env = {
                 **os.environ,
-                "KRB5_CONFIG": str(kdc.config_file(one)),
-                "KRB5_KTNAME": str(kdc.keytab(one, name)),
+                "KRB5_CONFIG": str(kdc.config_file(running)),
+                "KRB5_KTNAME": str(kdc.keytab(running, name)),
             }
             argv = [SSHD, "-D", "-E", str(host.logs / "sshd.log"), "-f", str(host.sshd_config)]
             argv += [f"-o{each}" for each in (*options, "GSSAPIStrictAcceptorCheck=no", "LogLevel=DEBUG1")]
             server = servers.enter_context(subprocess.Popen(argv, env=env))
             servers.callback(server.terminate)
             eventually(partial(answers, host.address), 20)
-        kdc.administer(one, "change_password -randkey host/node4.lab.test")
-        yield one
+        kdc.administer(running, "change_password -randkey host/node4.lab.test")
+        yield running
 
 
 def who(realm: Lab, name: str = ME) -> Kerberos:
@@ -95,7 +95,7 @@ def host(realm: Lab, name: str = "node1", **changes: Any) -> Host:
     return Host(name=name, address=realm.host(name).address, ssh=replace(ssh, **changes))
 
 
-def said(host: Host, *argv: str) -> str:
+def output_of(host: Host, *argv: str) -> str:
     with SshPool() as pool:
         return pool.run(host, argv, timeout_s=20).stdout
 
@@ -107,12 +107,14 @@ def why_not(host: Host) -> NotAuthorised:
 
 
 def test_a_ticket_is_accepted(realm: Lab) -> None:
-    assert said(host(realm), "echo", "in") == "in\n"
+    assert output_of(host(realm), "echo", "in") == "in\n"
 
 
 def test_the_ticket_is_delegated_on_request(realm: Lab) -> None:
     for delegate in (True, False):
-        assert bool(said(host(realm, gssapi_delegate=delegate), "sh", "-c", "echo $KRB5CCNAME").strip()) == delegate
+        assert (
+            bool(output_of(host(realm, gssapi_delegate=delegate), "sh", "-c", "echo $KRB5CCNAME").strip()) == delegate
+        )
 
 
 def test_a_host_that_accepts_tickets_is_mentioned_in_the_error(realm: Lab) -> None:
@@ -124,7 +126,7 @@ def test_a_ticket_from_kinit_is_accepted(realm: Lab, monkeypatch: pytest.MonkeyP
     monkeypatch.setenv("KRB5CCNAME", f"FILE:{realm.folder}/cache")
     monkeypatch.setenv("KRB5_CONFIG", str(kdc.config_file(realm)))
     subprocess.run(["kinit", "-k", "-t", kdc.keytab(realm, ME), ME], check=True, timeout=60)
-    assert said(host(realm, kerberos=None), "echo", "in") == "in\n"
+    assert output_of(host(realm, kerberos=None), "echo", "in") == "in\n"
 
 
 def test_a_silent_kdc_leaves_time_for_the_keys(realm: Lab) -> None:
@@ -132,7 +134,7 @@ def test_a_silent_kdc_leaves_time_for_the_keys(realm: Lab) -> None:
     os.kill(server, signal.SIGSTOP)
     try:
         me = host(realm, server_name="node5.lab.test", keys=(str(hosts.client_key(realm.folder)),), connect_timeout_s=3)
-        assert said(me, "echo", "in") == "in\n"
+        assert output_of(me, "echo", "in") == "in\n"
     finally:
         os.kill(server, signal.SIGCONT)
 
@@ -161,4 +163,4 @@ def test_a_failed_login_gives_the_reason_and_falls_back_to_keys(
     error = why_not(host(realm, name, **changes))
     assert message in error.message
     key = str(hosts.client_key(realm.folder))
-    assert said(host(realm, name, keys=(key,), **changes), "echo", "in") == "in\n"
+    assert output_of(host(realm, name, keys=(key,), **changes), "echo", "in") == "in\n"

@@ -47,8 +47,10 @@ def test_the_included_files_of_supervisord_are_read_on_the_host(
     with running_sshd(tmp_path, own_address(1), eventually) as host, SshPool([host]) as pool:
 
         def seconds(service: Service) -> float | None:
-            one = Instance(cluster="c", component="x", host=host, roles=frozenset(), settings=None, service=service)
-            return stop_timeout(pool, one).seconds
+            supervised = Instance(
+                cluster="c", component="x", host=host, roles=frozenset(), settings=None, service=service
+            )
+            return stop_timeout(pool, supervised).seconds
 
         assert [seconds(Service(manager="supervisord", unit=u, config=str(config))) for u in ("one", "two")] == [
             7,

@@ -41,7 +41,7 @@ class World:
     client: security.Pem
     secret: SecretRef
 
-    def said(self, tls: Tls, name: str = "127.0.0.1") -> bytes:
+    def greeting(self, tls: Tls, name: str = "127.0.0.1") -> bytes:
         """Return the server's response to a client with these TLS settings."""
         with (
             socket.create_connection(("127.0.0.1", self.port), timeout=5) as plain,
@@ -76,22 +76,22 @@ def stores(world: World) -> dict[str, str]:
     at = world.folder
     other = security.CertificateAuthority.make("other").issue(at, "other", ("other",)).both
     own = pkcs12_keystore(at / "key.p12", world.client.both, "client")
-    found = {
+    paths = {
         "trust.jks": jks_truststore(at / "trust.jks", world.ca),
         "trust-of-today.jks": pkcs12_truststore(at / "trust-of-today.jks", world.ca),
         "key.jks": with_all_of(at / "key.jks", "JKS", own),
         "key.p12": own,
         "two.p12": with_all_of(pkcs12_keystore(at / "two.p12", other, "other"), "PKCS12", own),
     }
-    return {name: str(file) for name, file in found.items()}
+    return {name: str(file) for name, file in paths.items()}
 
 
 def test_pem_files_and_pem_text_both_work(world: World) -> None:
     ca, cert, key = str(world.ca), str(world.client.certificate), str(world.client.key)
     text, chain = world.ca.read_text(), world.client.certificate.read_text()
-    assert world.said(Tls(ca=ca, cert=cert, key=key)) == b"welcome"
-    assert world.said(Tls(ca=ca, cert=str(world.client.both))) == b"welcome"
-    assert world.said(Tls(ca=text, cert=chain, key=SecretRef(file=key))) == b"welcome"
+    assert world.greeting(Tls(ca=ca, cert=cert, key=key)) == b"welcome"
+    assert world.greeting(Tls(ca=ca, cert=str(world.client.both))) == b"welcome"
+    assert world.greeting(Tls(ca=text, cert=chain, key=SecretRef(file=key))) == b"welcome"
 
 
 def test_pem_text_may_be_one_line_as_in_a_properties_file(world: World) -> None:
@@ -99,7 +99,7 @@ def test_pem_text_may_be_one_line_as_in_a_properties_file(world: World) -> None:
     key.touch(mode=0o600)
     key.write_text(world.client.key.read_text().replace("\n", " "))
     chain = world.client.certificate.read_text().replace("\n", " ")
-    assert world.said(Tls(ca=str(world.ca), cert=chain, key=SecretRef(file=str(key)))) == b"welcome"
+    assert world.greeting(Tls(ca=str(world.ca), cert=chain, key=SecretRef(file=str(key)))) == b"welcome"
 
 
 @pytest.mark.parametrize("trust", ["trust.jks", "trust-of-today.jks"])
@@ -107,11 +107,11 @@ def test_pem_text_may_be_one_line_as_in_a_properties_file(world: World) -> None:
 def test_keystores_work_without_conversion(trust: str, own: str, world: World, stores: dict[str, str]) -> None:
     alias = "Client" if own == "two.p12" else None
     tls = Tls(ca=stores[trust], ca_password=world.secret, cert=stores[own], key_password=world.secret, key_alias=alias)
-    assert world.said(tls) == b"welcome"
+    assert world.greeting(tls) == b"welcome"
 
 
 def test_the_certificates_of_a_jks_need_no_password(world: World, stores: dict[str, str]) -> None:
-    assert world.said(Tls(ca=stores["trust.jks"], cert=str(world.client.both))) == b"welcome"
+    assert world.greeting(Tls(ca=stores["trust.jks"], cert=str(world.client.both))) == b"welcome"
 
 
 WRONG: dict[str, tuple[Callable[[dict[str, str], SecretRef, SecretRef], Tls], str, str]] = {
@@ -171,7 +171,7 @@ def test_a_pem_key_error_is_explained(world: World) -> None:
     key = load_pem_private_key(world.client.key.read_bytes(), None)
     lock = BestAvailableEncryption(PASSWORD.encode())
     locked.write_bytes(key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, lock))
-    assert world.said(Tls(ca=str(world.ca), cert=cert, key=str(locked), key_password=world.secret)) == b"welcome"
+    assert world.greeting(Tls(ca=str(world.ca), cert=cert, key=str(locked), key_password=world.secret)) == b"welcome"
     for wrong, why in (
         (Tls(cert=cert, key=str(locked)), "locked.key: it needs a password"),
         (Tls(cert=cert, key=str(locked), key_password=SecretRef(command=("echo", "x"))), "does not open it"),
@@ -201,11 +201,11 @@ def test_a_file_that_is_not_a_store_is_explained(content: bytes, why: str, tmp_p
 def test_the_ca_is_verified_even_without_name_verification(world: World) -> None:
     tls = Tls(ca=str(world.ca), cert=str(world.client.both))
     with pytest.raises(ssl.SSLCertVerificationError):
-        world.said(tls, "other")
-    assert world.said(replace(tls, verify_name=False), "other") == b"welcome"
-    stranger = security.CertificateAuthority.make("stranger").pem.decode()
+        world.greeting(tls, "other")
+    assert world.greeting(replace(tls, verify_name=False), "other") == b"welcome"
+    other_ca = security.CertificateAuthority.make("stranger").pem.decode()
     with pytest.raises(ssl.SSLCertVerificationError):
-        world.said(replace(tls, ca=stranger, verify_name=False), "other")
+        world.greeting(replace(tls, ca=other_ca, verify_name=False), "other")
 
 
 def test_a_key_is_in_memory_only_briefly(world: World, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -332,12 +332,6 @@ class NameNode:
         response = self.connection.call(CLIENT, "getBlockLocations", request, pb.GetBlockLocationsResponseProto)
         return response.locations if response.HasField("locations") else None
 
-    def save_namespace(self, *, timeout_s: float) -> None:
-        """Write a checkpoint; the NameNode must be in safe mode."""
-        self.connection.call(
-            CLIENT, "saveNamespace", pb.SaveNamespaceRequestProto(), pb.SaveNamespaceResponseProto, timeout_s=timeout_s
-        )
-
     def roll_edits(self) -> int:
         """Start a new edit log segment, which lagging JournalNodes rejoin. Return its first transaction ID."""
         response = self.connection.call(CLIENT, "rollEdits", pb.RollEditsRequestProto(), pb.RollEditsResponseProto)

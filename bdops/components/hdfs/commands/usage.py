@@ -177,7 +177,7 @@ def empty_trash(
     for line in empty_trash.notes(trashes, expiring, settings, leaves_current=not checkpoint and not current):
         session.say(line)
     with open_site(session, deployment.cluster, ["hdfs"]) as site:
-        site.drivers["hdfs"].limit_reads({act for target in targets for act in target.acts})
+        site.drivers["hdfs"].limit_reads({action for target in targets for action in target.acts})
         plan_and_run(
             session,
             "hdfs",

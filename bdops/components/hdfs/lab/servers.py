@@ -368,7 +368,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
 def _settings(lab: Lab, host: str, role: str) -> dict[str, Any]:
     """Return the instance settings of one server."""
     if role == "namenode":
-        return {"nn_id": next(nn for nn, one in NAMENODES.items() if one == host)}
+        return {"nn_id": next(nn for nn, namenode_host in NAMENODES.items() if namenode_host == host)}
     if role == "datanode":
         return {
             "data_dirs": [str(d) for d in data_dirs(lab, host)],

@@ -193,9 +193,9 @@ class HdfsDriver(BaseDriver):
         )
         return replace(own, beside=tuple(beside))
 
-    def limit_reads(self, acts: Collection[str]) -> None:
+    def limit_reads(self, actions: Collection[str]) -> None:
         """Collect only the NameNodes for a job that just empties the trash."""
-        self._namenodes_only = set(acts) - {GATE} == {empty_trash.EMPTY_TRASH}
+        self._namenodes_only = set(actions) - {GATE} == {empty_trash.EMPTY_TRASH}
 
     def focus(self, instances: Collection[str]) -> None:
         with self._lock:
@@ -282,7 +282,7 @@ class HdfsDriver(BaseDriver):
             state = add_hosts_files(state, self._deployment, timeout_s=request_timeout(HOSTS_FILES_S))
         return (*restart_warnings(state, instances), *restart.consequences(self.view(state), instances, verb))
 
-    def verify_started(self, state: HdfsState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: HdfsState, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         """Evaluate the state. For a DataNode, also have the next poll query it directly."""
         assert step.instance is not None
         if step.role == "datanode":
@@ -302,9 +302,9 @@ class HdfsDriver(BaseDriver):
             DISALLOW: lambda: _directory_action(self._disallow),
             RENAME: lambda: _directory_action(self._rename),
             empty_trash.EMPTY_TRASH: lambda: Action(partial(empty_trash.delete_trash, self._deployment)),
-            balancer.BALANCE: lambda: self.balancer().act(),
-            balance.BALANCE_VOLUMES: lambda: self.disk_balancer().act(),
-            **dict.fromkeys(reconfigure.ACTIONS, lambda: self.volume_changer().act()),
+            balancer.BALANCE: lambda: self.balancer().action(),
+            balance.BALANCE_VOLUMES: lambda: self.disk_balancer().action(),
+            **dict.fromkeys(reconfigure.ACTIONS, lambda: self.volume_changer().action()),
             **{name: partial(self._decommission_action, name) for name in decommission_steps.ACTIONS},
             **{name: partial(self._restore_action, step, name) for name in copying.ACTIONS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
@@ -314,10 +314,10 @@ class HdfsDriver(BaseDriver):
         return losses.effects(self._deployment, self.service, self.volume_changer)
 
     def _decommission_action(self, name: str) -> Action:
-        return self._decommissioner().act(name)
+        return self._decommissioner().action(name)
 
     def _restore_action(self, step: Step, name: str) -> Action:
-        return self._copying(step_arguments(step, copying.CopyArgs)).act(name)
+        return self._copying(step_arguments(step, copying.CopyArgs)).action(name)
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
         return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)

@@ -74,12 +74,12 @@ def targets(view: HdfsView, instances: Collection[str], verb: str) -> tuple[Targ
     can_fail_over = len(view.names_by_role("namenode")) > 1
 
     def target(name: str, role: RoleName) -> Target:
-        acts = ACTIONS[role, verb]
+        actions = ACTIONS[role, verb]
         leads = is_active(view, name)
         return Target(
             name=name,
             instance=name,
-            acts=tuple(a for a in acts if a != "failover" or can_fail_over),
+            acts=tuple(a for a in actions if a != "failover" or can_fail_over),
             rank=_rank(view, name, role, verb),
             rack=rack_of(view, name),
             role=role,

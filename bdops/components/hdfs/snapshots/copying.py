@@ -208,7 +208,7 @@ class RestoreStep:
 
         return DONE if self.service.on_active(done) else pending("the restored files to be moved into place")
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
         """Return the named action. Only publishing can be verified from the cluster's state."""
         actions = {
             COPY: Action(lambda _, context: self._copy(context), abandon=lambda _: self._abandon()),

@@ -23,8 +23,8 @@ Start = Callable[..., int]
 
 @pytest.fixture(scope="module")
 def host(tmp_path_factory: pytest.TempPathFactory, eventually: Callable[..., object]) -> Iterator[Host]:
-    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.32.1", eventually) as one:
-        yield one
+    with running_sshd(tmp_path_factory.mktemp("sshd"), "127.77.32.1", eventually) as ssh_host:
+        yield ssh_host
 
 
 @pytest.fixture
@@ -34,12 +34,12 @@ def start(tmp_path: Path) -> Iterator[Start]:
     java.symlink_to("/bin/sh")
     started: list[subprocess.Popen[bytes]] = []
 
-    def one(*words: str, script: str = "sleep 600; :", program: Path = java) -> int:
+    def start_process(*words: str, script: str = "sleep 600; :", program: Path = java) -> int:
         env = {**os.environ, "JAVA": str(java)}
         started.append(subprocess.Popen([program, "-c", script, *words], env=env, start_new_session=True))
         return started[-1].pid
 
-    yield one
+    yield start_process
     for process in started:
         os.killpg(process.pid, signal.SIGKILL)
         process.wait()
@@ -54,12 +54,12 @@ def test_a_java_process_is_unmanaged_unless_it_is_known_or_has_a_known_ancestor(
     no_java = start("java", "org.example.Script", program=Path("/bin/sh"))
     with SshPool([host]) as pool:
 
-        def mine() -> list[JavaProcess]:
+        def own_processes() -> list[JavaProcess]:
             ours = {known, by_class, by_jar, no_java}
             return [j for j in read_java_processes(pool, host, timeout_s=60) if ours & {j.pid, *j.parents}]
 
         # Between its fork and its exec a child looks like its parent.
-        javas = eventually(lambda: found if len(found := mine()) == 4 else None, 60)
+        javas = eventually(lambda: unmanaged if len(unmanaged := own_processes()) == 4 else None, 60)
     assert {j.pid: j.name for j in unmanaged_processes(javas, {known}, ())} == {
         by_class: "HRegionServer",
         by_jar: "agent.jar",

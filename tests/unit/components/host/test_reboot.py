@@ -39,17 +39,17 @@ def maintain(tmp_path, eventually, monkeypatch):
     path = f"SetEnv PATH={tmp_path}/bin:/usr/bin:/bin"
     with running_sshd(tmp_path, own_address(62), eventually, path) as host, SshPool() as pool:
         host = replace(host, work_dir=str(tmp_path / "work"))
-        actor = HostDriver(Cluster(name="sim", hosts=(host,), deployments=()), pool)
+        driver = HostDriver(Cluster(name="sim", hosts=(host,), deployments=()), pool)
         plans = []
 
         def run(*argv, accepted=()):
-            target = actor.command("node1", argv)
-            part = Part(component="host", driver=actor, instances=(), names=(), targets=lambda *_: [target])
+            target = driver.command("node1", argv)
+            part = Part(component="host", driver=driver, instances=(), names=(), targets=lambda *_: [target])
             plans.append(make_plan("host maintain node1", "sim", [part], pool, Options()).plan)
             journal = Journal(tmp_path / "journal.jsonl")
             job = run_of(World([]), replace(plans[0], accepted=accepted), journal)
             try:
-                return execute(replace(job, drivers={"host": actor}), Limits(), {})
+                return execute(replace(job, drivers={"host": driver}), Limits(), {})
             finally:
                 journal.close()
 

@@ -84,11 +84,11 @@ def test_services_are_reported_by_exit_status_and_output() -> None:
             "nowhere": command("/no/such/command"),
         },
     )
-    told = {s.instance: (s.state, s.detail) for s in answer.services}
-    assert told["up"] == ("running", "the status command exits 0")
-    assert told["down"] == ("stopped", "the status command exits 3: not running")
-    assert told["nowhere"][0] == "unknown"
-    assert "not found" in told["nowhere"][1]
+    reported = {s.instance: (s.state, s.detail) for s in answer.services}
+    assert reported["up"] == ("running", "the status command exits 0")
+    assert reported["down"] == ("stopped", "the status command exits 3: not running")
+    assert reported["nowhere"][0] == "unknown"
+    assert "not found" in reported["nowhere"][1]
 
 
 def test_a_command_that_reads_its_input_gets_none() -> None:
@@ -154,9 +154,9 @@ def test_a_hung_service_manager_is_not_reported_as_a_dead_mount() -> None:
     argv = ["sh", "-c", host_script(["/"], questions)]
     with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True, start_new_session=True) as process:
         assert process.stdout
-        said = "".join(iter(process.stdout.readline, "@service 0\n"))
+        output = "".join(iter(process.stdout.readline, "@service 0\n"))
         os.killpg(process.pid, signal.SIGKILL)
-    answer = parse_answer(said, ["/"], questions)
+    answer = parse_answer(output, ["/"], questions)
     assert [(d.stuck, d.size_bytes is not None) for d in answer.data_dirs] == [(False, True)]
     assert [s.state for s in answer.services] == ["unknown"]
 
@@ -173,7 +173,7 @@ def test_a_non_gnu_df_gives_the_same_result(tmp_path: Path, monkeypatch: pytest.
 
 
 @pytest.mark.parametrize(("modes", "read_only"), [(["ro"], True), (["ro", "rw"], False), (["rw", "ro"], True)])
-def test_the_last_mount_on_a_point_says_whether_it_is_read_only(modes: list[str], read_only: bool) -> None:
+def test_the_last_mount_on_a_point_decides_whether_it_is_read_only(modes: list[str], read_only: bool) -> None:
     mounts = "".join(f"/proc/mounts:/dev/x /a\\040b ext4 {mode}\n" for mode in modes)
     output = f"@clock\n1\n@dir 0\n@both\nInodes\n 90 30 10 5 5 50% /a b\n@facts\n{mounts}"
     (d,) = parse_answer(output, ["/a b"], []).data_dirs
@@ -185,7 +185,7 @@ def test_thousands_of_mounts_push_nothing_out_of_the_output(tmp_path: Path) -> N
     (tmp_path / "mounts").write_text(f"{pods}/dev/x / ext4 ro,relatime 0 0\nx /proc x ro 0 0\nx /proc x rw 0 0\n")
     paths, questions = ["/", "/proc"], status_queries({"x": command("true")})
     script = host_script(paths, questions).replace("/proc/mounts", str(tmp_path / "mounts"))
-    said = subprocess.run(["sh"], input=script, capture_output=True, text=True, timeout=30, check=True).stdout
-    answer = parse_answer(said[:MAX_OUTPUT_BYTES].replace(str(tmp_path / "mounts"), "/proc/mounts"), paths, questions)
+    output = subprocess.run(["sh"], input=script, capture_output=True, text=True, timeout=30, check=True).stdout
+    answer = parse_answer(output[:MAX_OUTPUT_BYTES].replace(str(tmp_path / "mounts"), "/proc/mounts"), paths, questions)
     assert [s.state for s in answer.services] == ["running"]
     assert [d.read_only for d in answer.data_dirs] == [True, False]

@@ -35,8 +35,8 @@ def connection(port: int, timeout_s: float = 5.0) -> Connection:
 
 
 def ask(port: int, timeout_s: float = 5.0) -> pb.GetServiceStatusResponseProto:
-    with connection(port, timeout_s) as one:
-        return one.call(
+    with connection(port, timeout_s) as client:
+        return client.call(
             PROTOCOL, "getServiceStatus", pb.GetServiceStatusRequestProto(), pb.GetServiceStatusResponseProto
         )
 
@@ -49,24 +49,24 @@ class TestCalls:
             asked.append((header.methodName, take(body, pb.SetSafeModeRequestProto).action))
             return pb.SetSafeModeResponseProto(result=len(asked) == 2)
 
-        with serving(hadoop(respond)) as port, connection(port) as one:
-            namenode = NameNode(one)
+        with serving(hadoop(respond)) as port, connection(port) as client:
+            namenode = NameNode(client)
             assert [namenode.in_safe_mode(), namenode.enter_safe_mode()] == [False, True]
         assert asked == [("setSafeMode", pb.SAFEMODE_GET), ("setSafeMode", pb.SAFEMODE_ENTER)]
 
     def test_a_connection_that_was_idle_for_long_is_not_used_again(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(rpc, "IDLE_LIMIT_S", 0.0)
         once = hadoop(lambda *_: pb.SetSafeModeResponseProto(result=True), calls=1)
-        with serving(once) as port, connection(port) as one:
-            assert [NameNode(one).in_safe_mode(), NameNode(one).in_safe_mode()] == [True, True]
+        with serving(once) as port, connection(port) as client:
+            assert [NameNode(client).in_safe_mode(), NameNode(client).in_safe_mode()] == [True, True]
 
     def test_the_next_call_reconnects_after_a_lost_connection(self) -> None:
         once = hadoop(lambda *_: pb.SetSafeModeResponseProto(result=True), calls=1)
-        with serving(once) as port, connection(port) as one:
-            assert NameNode(one).in_safe_mode()
+        with serving(once) as port, connection(port) as client:
+            assert NameNode(client).in_safe_mode()
             with pytest.raises(Unreachable):
-                NameNode(one).in_safe_mode()
-            assert NameNode(one).in_safe_mode()
+                NameNode(client).in_safe_mode()
+            assert NameNode(client).in_safe_mode()
 
     def test_corrupt_files_are_read_page_by_page(self) -> None:
         pages = {None: (["/a", "/b"], "2"), "2": (["/c"], "3"), "3": ([], "3")}
@@ -76,8 +76,8 @@ class TestCalls:
             files, cookie = pages[request.cookie if request.HasField("cookie") else None]
             return pb.ListCorruptFileBlocksResponseProto(corrupt=pb.CorruptFileBlocksProto(files=files, cookie=cookie))
 
-        with serving(hadoop(respond)) as port, connection(port) as one:
-            assert list(NameNode(one).corrupt_files()) == ["/a", "/b", "/c"]
+        with serving(hadoop(respond)) as port, connection(port) as client:
+            assert list(NameNode(client).corrupt_files()) == ["/a", "/b", "/c"]
 
 
 class TestErrors:
@@ -128,8 +128,8 @@ class TestErrors:
                 super()._send(*call)
 
         refused = pytest.raises(NotAuthorised, match="has `security: simple`")
-        with serving(refuse) as port, refused, Slow("127.0.0.1", port, user="tester", timeout_s=5) as one:
-            one.versions(PROTOCOL)
+        with serving(refuse) as port, refused, Slow("127.0.0.1", port, user="tester", timeout_s=5) as client:
+            client.versions(PROTOCOL)
 
     def test_the_queried_protocol_is_used_for_the_connection(self) -> None:
         """With hadoop.security.authorization, no policy allows the meta-information protocol itself."""
@@ -141,8 +141,8 @@ class TestErrors:
             take(context, ipc.RpcRequestHeaderProto)
             opened.append(take(context, ipc.IpcConnectionContextProto).protocol)
 
-        with serving(note) as port, connection(port) as one, pytest.raises(Unreachable):
-            one.versions(PROTOCOL)
+        with serving(note) as port, connection(port) as client, pytest.raises(Unreachable):
+            client.versions(PROTOCOL)
         assert opened == [PROTOCOL.name]
 
 
@@ -263,8 +263,8 @@ class TestHighAvailability:
 
     def test_a_namenode_without_a_standby_is_the_active_one(self) -> None:
         alone = error("org.apache.hadoop.ha.ServiceFailedException", "HA for namenode is not enabled")
-        with serving(hadoop(lambda *_: alone)) as port, connection(port) as one:
-            assert NameNode(one).service_status().state == "active"
+        with serving(hadoop(lambda *_: alone)) as port, connection(port) as client:
+            assert NameNode(client).service_status().state == "active"
 
     def test_without_an_active_namenode_each_response_is_reported(self) -> None:
         with serving(self.respond(2, self.COUNTS)) as first, socket.create_server(("127.0.0.1", 0)) as gone:

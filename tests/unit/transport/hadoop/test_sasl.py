@@ -57,7 +57,7 @@ def login(channel: Channel, *about: Any) -> Channel:
     return authenticate(channel, cast(KerberosLogin, Played()), lambda name: True, *about)
 
 
-def says(*messages: ipc.RpcSaslProto | bytes) -> Handler:
+def responds(*messages: ipc.RpcSaslProto | bytes) -> Handler:
     """Return a server that sends one of these responses per request, and then nothing."""
 
     def handle(peer: socket.socket) -> None:
@@ -91,7 +91,7 @@ PRIVACY = challenge(b"*\x04\0\xff\xff")
     ],
 )
 def test_garbage_during_the_login_is_an_error(messages: tuple[Any, ...], why: str) -> None:
-    with serving(says(*messages)) as port, pytest.raises(Unreachable, match=why):
+    with serving(responds(*messages)) as port, pytest.raises(Unreachable, match=why):
         DataNodeServer(Connection("127.0.0.1", port, user="", timeout_s=5, login=login)).info()
 
 
@@ -116,10 +116,10 @@ def test_the_next_call_logs_in_again_after_a_local_failure(monkeypatch: pytest.M
         tried.append(channel)
         raise ConfigError("the keytab cannot be used")
 
-    with serving(silent) as port, Connection("127.0.0.1", port, user="", timeout_s=0.5, login=no_keytab) as one:
+    with serving(silent) as port, Connection("127.0.0.1", port, user="", timeout_s=0.5, login=no_keytab) as client:
         for _ in range(2):
             with pytest.raises(BdopsError):
-                DataNodeServer(one).info()
+                DataNodeServer(client).info()
     assert len(tried) == 2
 
 
@@ -141,9 +141,9 @@ def test_a_journalnode_that_rejects_the_login_has_an_error() -> None:
         errorMsg="GSS initiate failed",
     )
     bean = '{"beans": [{"LastPromisedEpoch": 3, "LastWrittenTxId": 7, "TxnsWritten": 7}]}'
-    with serving(says(frame(refusal))) as port, serving(page("200 OK", bean)) as web:
-        one = instance(rpc_port=port, http_port=web)
-        state = read_journalnode(Server(one, "journalnode", 5, time.monotonic() + 5), "ns")
+    with serving(responds(frame(refusal))) as port, serving(page("200 OK", bean)) as web:
+        journalnode = instance(rpc_port=port, http_port=web)
+        state = read_journalnode(Server(journalnode, "journalnode", 5, time.monotonic() + 5), "ns")
     assert "rejected the Kerberos login" in (state.error or "")
 
 

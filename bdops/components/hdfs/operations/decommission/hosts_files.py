@@ -70,7 +70,7 @@ class HostsFiles:
     pool: SshPool
     namenodes: Sequence[Instance]
 
-    def found(self, *, for_maintenance: bool = False) -> tuple[HostsFile, ...]:
+    def locate(self, *, for_maintenance: bool = False) -> tuple[HostsFile, ...]:
         """Return the file of every NameNode. All must respond, because one that is down would later undo the change.
 
         Raises Refused if there is no file, or if maintenance is requested and a file is not JSON.
@@ -99,7 +99,7 @@ class HostsFiles:
 
     def readmit(self, datanodes: Sequence[Collection[str]]) -> None:
         """Remove the entries that take these DataNodes out of service. Each is given by all of its names."""
-        for file in self.found():
+        for file in self.locate():
             self.change(file, lambda text: reduce(readmitted, datanodes, text))
 
     def restore(self, override: Override) -> str | None:

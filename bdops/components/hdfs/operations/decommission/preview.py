@@ -54,9 +54,9 @@ def obstacles(state: HdfsState, target: Target) -> tuple[Reason, ...]:
     return tuple(reasons)
 
 
-def describe_unchecked(state: HdfsState, act: str) -> str:
+def describe_unchecked(state: HdfsState, action: str) -> str:
     """Describe what a saved state lacks for these safety checks."""
-    if act == MAINTENANCE:
+    if action == MAINTENANCE:
         return "whether the NameNodes have the JSON hosts file that a maintenance needs, and most open files"
     return (
         f"the hosts files, most open files, and dfs.replication, which is assumed to be {_default_replication(state)}"

@@ -207,7 +207,7 @@ class Decommissioner:
 
         Raises Refused if the NameNodes have no hosts file.
         """
-        files = self.files.found(for_maintenance=request.for_s is not None)
+        files = self.files.locate(for_maintenance=request.for_s is not None)
         for file in files:
             self.files.out_of_service(file)
         copies = max(file.copies for file in files) if request.for_s is None else None
@@ -216,7 +216,7 @@ class Decommissioner:
         reasons = (r for s, written in both for r in obstacles(s, request.datanodes, copies=copies, written=written))
         return (*reasons, *(self.streams.obstacles() if request.streams else ()))
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
         return Action({RECOMMISSION: self._recommission, EMPTY: self._await_empty}.get(name, self._remove_from_service))
 
     def _remove_from_service(self, step: Step, context: ActionContext) -> None:
@@ -234,7 +234,7 @@ class Decommissioner:
                 replication.OBJECT, replication.KEY, previous=former, value=str(request.fewer.copies)
             )
             self.set_copies(dict.fromkeys(request.fewer.files, request.fewer.copies))
-        files = self.files.found(for_maintenance=until is not None)
+        files = self.files.locate(for_maintenance=until is not None)
         absent = [(f, sorted(set(request.datanodes) - self.files.out_of_service(f).keys())) for f in files]
         if ours := {f.namenode.name: (f.path, names) for f, names in absent if names}:
             context.record_override(OBJECT, KEY, previous=None, value=json.dumps(ours))
@@ -342,7 +342,7 @@ class Decommissioner:
         if until is None or request.for_s is None or until - time.time() > (1 - used) * request.for_s:
             return until
         until = time.time() + request.for_s
-        for file in self.files.found(for_maintenance=True):
+        for file in self.files.locate(for_maintenance=True):
             self._write(file, request.datanodes, until)
         self.files.refresh(request.datanodes, out=True)
         return until

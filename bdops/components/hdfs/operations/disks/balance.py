@@ -148,7 +148,7 @@ class DiskBalancer:
             for (rule, harm), names in by_reason.items()
         )
 
-    def act(self) -> Action:
+    def action(self) -> Action:
         """Return the action. It can pause at any time, and resumes from the volumes' current usage."""
         return Action(self._balance)
 

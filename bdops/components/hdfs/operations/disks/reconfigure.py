@@ -58,11 +58,11 @@ class VolumeChange:
 
 
 def _target(change: VolumeChange, rank: int) -> Target:
-    act = ADD if change.add else REMOVE
+    action = ADD if change.add else REMOVE
     note = "receives new blocks" if change.add else "HDFS re-replicates its blocks; its files stay on the disk"
     note += "; change data_dirs in the inventory afterwards"
     name = f"{change.datanode} {change.folder}"
-    return Target(name=name, acts=(GATE, act), rank=rank, role=act, note=note, args=as_json(change))
+    return Target(name=name, acts=(GATE, action), rank=rank, role=action, note=note, args=as_json(change))
 
 
 def undo_targets(steps: Sequence[Step]) -> tuple[Target, ...]:
@@ -126,7 +126,7 @@ class VolumeChanger:
             reasons += self._last_replica_obstacles(change) if change.folder in used else ()
         return tuple(reasons)
 
-    def act(self) -> Action:
+    def action(self) -> Action:
         return Action(self._change, abandon=self._abandon)
 
     def _change(self, step: Step, context: ActionContext) -> None:

@@ -155,7 +155,7 @@ class Balancer:
         args = step_arguments(step, BalancerArgs)
         return tuple(obstacles(self.read(), args.aim, locked=args.locked and self._is_locked()))
 
-    def act(self) -> Action:
+    def action(self) -> Action:
         """Return the action. It can pause at any time, and a resumed job adopts a balancer that is still running."""
         return Action(self._balance)
 

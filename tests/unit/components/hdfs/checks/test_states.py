@@ -64,7 +64,7 @@ class TestServing:
 
 
 class TestLists:
-    def test_status_says_who_is_active(self, tmp_path: Path) -> None:
+    def test_status_names_the_active_namenode(self, tmp_path: Path) -> None:
         report = lists.status(state_of({}, tmp_path))
         assert (report.status, report.facts["active"]) == ("ok", "prod/hdfs/node1/namenode")
 

@@ -111,10 +111,10 @@ def test_a_walk_finds_every_file_once_by_its_full_path(tree: dict[str, object]) 
             yield entry(name, "dir" if isinstance(node, dict) else "file")
 
     def files(node: dict[str, object], prefix: str) -> set[str]:
-        found: set[str] = set()
+        walked: set[str] = set()
         for name, below in node.items():
-            found |= files(below, f"{prefix}/{name}") if isinstance(below, dict) else {f"{prefix}/{name}"}
-        return found
+            walked |= files(below, f"{prefix}/{name}") if isinstance(below, dict) else {f"{prefix}/{name}"}
+        return walked
 
     paths = [path for path, _ in walk(listing, "/")]
     assert len(paths) == len(set(paths))
@@ -134,8 +134,8 @@ def test_a_walk_asks_for_no_page_before_it_is_needed() -> None:
             asked += 1
             yield entry(f"f{asked}", "file")
 
-    found = walk(listing, "/")
-    assert [next(found)[0] for _ in range(3)] == ["/f1", "/f2", "/f3"]
+    walked = walk(listing, "/")
+    assert [next(walked)[0] for _ in range(3)] == ["/f1", "/f2", "/f3"]
     assert asked == 3
 
 

@@ -39,40 +39,40 @@ def surveyed(blocks: list[BlockState], *, named: int = 10, files: int = 1000, un
 
 
 def test_single_replicas_are_counted_by_datanode_and_named_up_to_a_limit() -> None:
-    found = surveyed([block(f"/f{n}", 1, 1) for n in range(NAMED_FILES + 50)])
-    (single,) = found.single
+    result = surveyed([block(f"/f{n}", 1, 1) for n in range(NAMED_FILES + 50)])
+    (single,) = result.single
     assert (single.address, single.blocks, len(single.files)) == ("10.0.0.0:9866", NAMED_FILES + 50, NAMED_FILES)
 
 
 def test_the_lowest_replication_and_parity_are_found() -> None:
-    found = surveyed(
+    result = surveyed(
         [block("/a", 3, 3), block("/b", 2, 2), block("/c", 1, 1), block("/e", 9, 9, needed=6, striped=True)]
     )
-    assert (found.lowest_copies, found.lowest_parity) == (2, 3)
+    assert (result.lowest_copies, result.lowest_parity) == (2, 3)
 
 
-def test_degraded_blocks_are_kept_up_to_a_limit_and_it_says_so() -> None:
-    found = surveyed([block(f"/f{n}", 3, 2) for n in range(5)], named=3)
-    assert (len(found.degraded), found.degraded_complete, found.complete) == (3, False, True)
+def test_a_truncated_list_of_degraded_blocks_is_marked_incomplete() -> None:
+    result = surveyed([block(f"/f{n}", 3, 2) for n in range(5)], named=3)
+    assert (len(result.degraded), result.degraded_complete, result.complete) == (3, False, True)
 
 
 def test_missing_blocks_take_priority_over_under_replicated_ones() -> None:
-    found = surveyed([*(block(f"/{n}", 3, 2) for n in range(5)), block("/gone", 3, 0)], named=3)
-    assert "/gone" in {b.file for b in found.degraded}
+    result = surveyed([*(block(f"/{n}", 3, 2) for n in range(5)), block("/gone", 3, 0)], named=3)
+    assert "/gone" in {b.file for b in result.degraded}
 
 
 def test_a_walk_that_reaches_a_limit_is_incomplete() -> None:
     blocks = [block(f"/f{n}", 3, 3) for n in range(100)]
-    found = surveyed(blocks, files=10)
-    assert (found.scanned_files, found.complete) == (10, False)
+    result = surveyed(blocks, files=10)
+    assert (result.scanned_files, result.complete) == (10, False)
     late = surveyed(blocks, until=0.0)
     assert (late.scanned_files, late.complete) == (1, False)
 
 
 @given(st.lists(st.tuples(st.integers(1, 4), st.integers(0, 4)), max_size=30))
-def test_every_block_is_counted_where_it_belongs(found: list[tuple[int, int]]) -> None:
-    blocks = [block(f"/f{n}", wanted, min(wanted, live)) for n, (wanted, live) in enumerate(found)]
+def test_every_block_is_counted_where_it_belongs(replicas: list[tuple[int, int]]) -> None:
+    blocks = [block(f"/f{n}", wanted, min(wanted, live)) for n, (wanted, live) in enumerate(replicas)]
     result = surveyed(blocks, named=100)
-    assert len(result.degraded) == sum(1 for wanted, live in found if live < wanted)
+    assert len(result.degraded) == sum(1 for wanted, live in replicas if live < wanted)
     singles = sum(s.blocks for s in result.single)
-    assert singles == sum(1 for wanted, live in found if wanted == 1 and live >= 1)
+    assert singles == sum(1 for wanted, live in replicas if wanted == 1 and live >= 1)

@@ -88,8 +88,8 @@ class TestFsck:
         body = (DATA / "fsck_standby.txt").read_bytes()
         head = f"HTTP/1.1 200 OK\r\nContent-Length: {len(body)}\r\n\r\n".encode()
         standby = pytest.raises(OperationFailed, match="not supported in state standby")
-        with serving(answers(head + body)) as port, http(port) as one, standby:
-            list(fsck(one, "/"))
+        with serving(answers(head + body)) as port, http(port) as client, standby:
+            list(fsck(client, "/"))
 
 
 def http(port: int, timeout_s: float = 5.0) -> HttpServer:
@@ -100,39 +100,43 @@ class TestHttp:
     def test_a_bean_that_is_not_there(self) -> None:
         body = b'{"beans": []}'
         head = f"HTTP/1.1 200 OK\r\nContent-Length: {len(body)}\r\n\r\n".encode()
-        with serving(answers(head + body)) as port, http(port) as one, pytest.raises(StateUnknown, match="no JMX bean"):
-            one.bean("Hadoop:service=NameNode,name=Nope")
+        with (
+            serving(answers(head + body)) as port,
+            http(port) as client,
+            pytest.raises(StateUnknown, match="no JMX bean"),
+        ):
+            client.bean("Hadoop:service=NameNode,name=Nope")
 
     def test_the_servers_clock_is_taken_from_the_first_of_two_dates(self) -> None:
         dates = "Date: Mon, 23 Nov 2026 11:47:04 GMT\r\n" * 2
         data = f'HTTP/1.1 200 OK\r\n{dates}Content-Length: 16\r\n\r\n{{"beans": [{{}}] }}'.encode()
-        with serving(answers(data)) as port, http(port) as one:
-            _, clock = one.bean("x")
+        with serving(answers(data)) as port, http(port) as client:
+            _, clock = client.bean("x")
         assert clock is not None
         assert clock.isoformat() == "2026-11-23T11:47:04+00:00"
 
     def test_kerberos_on_the_web_port_is_named(self) -> None:
         data = b"HTTP/1.1 401 Unauthorized\r\nWWW-Authenticate: Negotiate\r\nContent-Length: 0\r\n\r\n"
-        with serving(answers(data)) as port, http(port) as one, pytest.raises(NotAuthorised, match="Kerberos"):
-            one.bean("x")
+        with serving(answers(data)) as port, http(port) as client, pytest.raises(NotAuthorised, match="Kerberos"):
+            client.bean("x")
 
     def test_a_half_open_port(self) -> None:
-        with serving(silent) as port, http(port, 0.3) as one, pytest.raises(Unreachable, match="within 300 ms"):
-            one.bean("x")
+        with serving(silent) as port, http(port, 0.3) as client, pytest.raises(Unreachable, match="within 300 ms"):
+            client.bean("x")
 
     @pytest.mark.parametrize("data", [b"\x15\x03\x03\x00\x02\x02\x28", b"hello\r\n\r\n", b""])
     def test_a_response_that_is_not_http(self, data: bytes) -> None:
-        with serving(answers(data)) as port, http(port) as one, pytest.raises(Unreachable):
-            one.bean("x")
+        with serving(answers(data)) as port, http(port) as client, pytest.raises(Unreachable):
+            client.bean("x")
 
     def test_tls_on_a_plain_port(self) -> None:
         with serving(answers(b"HTTP/1.1 400 Bad Request\r\n\r\n")) as port:
-            one = HttpServer("127.0.0.1", port, user="tester", timeout_s=5, tls=Tls())
-            with one, pytest.raises(Unreachable, match="no TLS") as raised:
-                one.bean("x")
+            client = HttpServer("127.0.0.1", port, user="tester", timeout_s=5, tls=Tls())
+            with client, pytest.raises(Unreachable, match="no TLS") as raised:
+                client.bean("x")
         assert raised.value.hint is not None
 
     @given(st.binary(max_size=80))
     def test_garbage_raises_only_bdops_errors(self, data: bytes) -> None:
-        with serving(answers(data)) as port, http(port, 0.5) as one, suppress(BdopsError):
-            one.bean("x")
+        with serving(answers(data)) as port, http(port, 0.5) as client, suppress(BdopsError):
+            client.bean("x")

@@ -238,9 +238,9 @@ def test_the_datanodes_of_a_host_leave_and_nothing_else(healthy: HdfsState) -> N
         targets(without, ["prod/hdfs/node1/datanode"], "decommission")
     assert targets(without, ["prod/hdfs/node1/datanode"], "recommission")
     unread = replace(healthy, datanodes=None, unread={"datanodes": "a failover"})
-    for act in ("decommission", "recommission"):
+    for action in ("decommission", "recommission"):
         with pytest.raises(StateUnknown, match="a failover"):
-            targets(unread, ["prod/hdfs/node1/datanode"], act)
+            targets(unread, ["prod/hdfs/node1/datanode"], action)
 
 
 FOURTH = "prod/hdfs/node4/datanode"
@@ -300,7 +300,9 @@ def test_a_datanode_is_empty_when_it_has_no_open_block(monkeypatch: pytest.Monke
             id="1", component="hdfs", name="x", acts=("empty",), args=as_json(DecommissionArgs(datanodes=(NODES[4],)))
         )
         unused: Any = None
-        Decommissioner(unused, unused, unused, lambda: [next(left, readings[-1])]).act("empty").perform(step, context)
+        Decommissioner(unused, unused, unused, lambda: [next(left, readings[-1])]).action("empty").perform(
+            step, context
+        )
         return messages
 
     assert waited([written(1, 2, 4)], [written(1, 2, 3)]) == ["writers to finish 1 block there: /log"]
@@ -340,10 +342,10 @@ def run_decommission(
         return [last["state"]]
 
     def being_written() -> list[Sequence[BlockState]]:
-        found = next(written_then, ())
-        if isinstance(found, Exception):
-            raise found
-        return [found]
+        open_blocks = next(written_then, ())
+        if isinstance(open_blocks, Exception):
+            raise open_blocks
+        return [open_blocks]
 
     context: Any = SimpleNamespace(
         waiting=waited.append, say=waited.append, keep=lambda *_: None, wait=lambda _: None, pause_if_due=lambda: None
@@ -351,8 +353,8 @@ def run_decommission(
     context.accepts = lambda rule: False
     args = as_json(DecommissionArgs(datanodes=(NODES[4],), for_s=for_s))
     step = Step(id="1", component="hdfs", name="x", acts=("decommission",), args=args)
-    files: Any = SimpleNamespace(found=lambda **_: (), refresh=lambda *_, **__: refreshed.append(None))
-    Decommissioner(files, lambda: readings[-1], each, being_written).act("decommission").perform(step, context)
+    files: Any = SimpleNamespace(locate=lambda **_: (), refresh=lambda *_, **__: refreshed.append(None))
+    Decommissioner(files, lambda: readings[-1], each, being_written).action("decommission").perform(step, context)
     return waited
 
 

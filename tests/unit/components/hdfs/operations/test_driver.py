@@ -79,7 +79,7 @@ class TestShutdown:
         """Return the messages, and whether the action counts as done while the DataNode still runs."""
         context = RecordingContext()
 
-        def act(port: int) -> bool:
+        def run_shutdown(port: int) -> bool:
             hdfs = driver_for(instance("datanode", ipc_port=port))
             shutdown = hdfs.act(SHUTDOWN, "shutdown-upgrade")
             shutdown.perform(SHUTDOWN, context)
@@ -88,9 +88,9 @@ class TestShutdown:
             return shutdown.progress(state, SHUTDOWN, {}).done
 
         if handler is None:
-            return context, act(free_port())
+            return context, run_shutdown(free_port())
         with serving(handler) as port:
-            return context, act(port)
+            return context, run_shutdown(port)
 
     def test_shutdown_is_requested_for_upgrade(self) -> None:
         asked: list[pb.ShutdownDatanodeRequestProto] = []

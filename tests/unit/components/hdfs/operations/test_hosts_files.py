@@ -46,7 +46,7 @@ class Files(HostsFiles):
 
     there: tuple[HostsFile, ...] = ()
 
-    def found(self, *, for_maintenance: bool = False) -> tuple[HostsFile, ...]:
+    def locate(self, *, for_maintenance: bool = False) -> tuple[HostsFile, ...]:
         return self.there
 
     def refresh(self, datanodes: Collection[str], *, out: bool) -> None: ...
@@ -74,11 +74,11 @@ def taken_out(file: Path, state: Any, for_s: float | None) -> Ledger:
     def killed() -> Any:
         raise InterruptedError
 
-    act = "decommission" if for_s is None else "maintenance"
+    action = "decommission" if for_s is None else "maintenance"
     args = as_json(DecommissionArgs(datanodes=(HERE,), for_s=for_s))
-    step = Step(id="1", component="hdfs", name="x", acts=(act,), args=args)
+    step = Step(id="1", component="hdfs", name="x", acts=(action,), args=args)
     with pytest.raises(InterruptedError):
-        Decommissioner(files, lambda: state, killed, list).act(act).perform(step, ledger)  # type: ignore[arg-type]
+        Decommissioner(files, lambda: state, killed, list).action(action).perform(step, ledger)  # type: ignore[arg-type]
     return ledger
 
 
@@ -92,4 +92,4 @@ def test_expired_maintenance_does_not_block_a_decommission(tmp_path: Path, for_s
     (entry,) = json.loads(file.read_text())
     assert entry["adminState"] == ("DECOMMISSIONED" if for_s is None else "IN_MAINTENANCE")
     assert entry.get("maintenanceExpireTimeInMS", 2**60) > 1000 * time.time()
-    assert [json.loads(loan.value or "") for loan in ledger.loans.values()] == [{"nn": [str(file), [HERE]]}]
+    assert [json.loads(override.value or "") for override in ledger.loans.values()] == [{"nn": [str(file), [HERE]]}]

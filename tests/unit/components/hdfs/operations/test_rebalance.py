@@ -178,7 +178,7 @@ def ran(state: HdfsState, monkeypatch: pytest.MonkeyPatch, ends: Sequence[tuple[
         **dict.fromkeys(("say", "waiting", "wait", "release_override", "pause_if_due"), lambda *_: None)
     )
     unused: Any = None
-    Balancer(unused, unused, lambda: states[-1]).act().perform(step, context)
+    Balancer(unused, unused, lambda: states[-1]).action().perform(step, context)
     return counted
 
 

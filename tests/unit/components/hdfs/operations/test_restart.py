@@ -45,14 +45,14 @@ def step_of(view: HdfsView, name: str, verb: str = "restart") -> Step:
     return Step(id="0001", component="hdfs", name=target.name, acts=target.acts, instance=target.name, role=target.role)
 
 
-def waiting(view: HdfsView, name: str, act: str, before: dict[str, Any] | None = None) -> str:
+def waiting(view: HdfsView, name: str, action: str, before: dict[str, Any] | None = None) -> str:
     """Return what the action waits for, or "" when it is done."""
     step, before = step_of(view, name), before or {}
-    acts = {"shutdown-upgrade": shut_down, "roll-edits": journalnode_in_sync}
-    if act == "failover":
+    actions = {"shutdown-upgrade": shut_down, "roll-edits": journalnode_in_sync}
+    if action == "failover":
         result = failed_over(view, step)
     else:
-        result = acts.get(act, verify_started)(view, step.name, before)
+        result = actions.get(action, verify_started)(view, step.name, before)
     assert result.done == (not result.waiting_for)
     return result.waiting_for
 
@@ -80,10 +80,10 @@ class TestOrder:
 
     def test_a_namenode_and_a_controller_fail_over_before_they_stop(self, tmp_path: Path) -> None:
         view = view_of({}, tmp_path)
-        acts = {short(t.name): t.acts for t in order.targets(view, sorted(view.names), "restart")}
-        assert acts["node1/namenode"] == acts["node2/zkfc"] == ("failover", "restart")
-        assert acts["node1/journalnode"] == ("restart", "roll-edits")
-        assert acts["node1/datanode"] == ("shutdown-upgrade", "restart")
+        actions = {short(t.name): t.acts for t in order.targets(view, sorted(view.names), "restart")}
+        assert actions["node1/namenode"] == actions["node2/zkfc"] == ("failover", "restart")
+        assert actions["node1/journalnode"] == ("restart", "roll-edits")
+        assert actions["node1/datanode"] == ("shutdown-upgrade", "restart")
 
     def test_stopped_servers_start_first_in_dependency_order(self, tmp_path: Path) -> None:
         view = view_of(

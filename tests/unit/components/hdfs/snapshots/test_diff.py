@@ -33,7 +33,7 @@ def page(
 
 
 def test_each_kind_of_change() -> None:
-    found = list(
+    parsed = list(
         parse_changes(
             [
                 page([entry("")], [entry("new", 5)], [entry("old", 6)]),
@@ -41,7 +41,7 @@ def test_each_kind_of_change() -> None:
             ]
         )
     )
-    assert found == [
+    assert parsed == [
         Change(kind="modified", path=""),
         Change(kind="added", path="new"),
         Change(kind="removed", path="old"),
@@ -68,10 +68,10 @@ def test_a_rename_is_one_change_in_whatever_order_its_ends_come(
             pages.append(page(created=[entry(f"to/{n}", n, reference=True)]))
         else:
             pages.append(page(deleted=[entry(f"from/{n}", n, f"to/{n}")]))
-    found = list(parse_changes(pages))
-    assert sorted(c.path for c in found if c.kind == "renamed") == sorted(f"from/{n}" for n in renames)
-    assert sorted(c.path for c in found if c.kind == "added") == sorted(f"to/{n}" for n in arrivals)
-    assert len(found) == len(renames) + len(arrivals)
+    parsed = list(parse_changes(pages))
+    assert sorted(c.path for c in parsed if c.kind == "renamed") == sorted(f"from/{n}" for n in renames)
+    assert sorted(c.path for c in parsed if c.kind == "added") == sorted(f"to/{n}" for n in arrivals)
+    assert len(parsed) == len(renames) + len(arrivals)
 
 
 def file(size: int) -> Entry:
@@ -123,8 +123,8 @@ def test_a_thousand_files_in_order_take_few_calls() -> None:
     entries = {f"part-{n:05}".encode(): file(n) for n in range(1000)}
     tree = Tree({"/r": entries}, 100)
     sizes = tree.sizes()
-    found = [sizes.add_size(Change(kind="added", path=f"part-{n:05}")).size_bytes for n in range(1000)]
-    assert found == list(range(1000))
+    measured = [sizes.add_size(Change(kind="added", path=f"part-{n:05}")).size_bytes for n in range(1000)]
+    assert measured == list(range(1000))
     assert tree.calls < 30
 
 

@@ -18,13 +18,13 @@ from bdops.components.hdfs.snapshots.planning import (
 from bdops.errors import UsageError
 from bdops.snapshots.record import SnapshotRecord
 
-ONE = SnapshotRecord(
+SNAPSHOT = SnapshotRecord(
     id="one", destination="/data", what=(), taken_at=datetime(2026, 3, 1, tzinfo=UTC), status="complete"
 )
 
 
 @pytest.mark.parametrize(
-    ("wish", "target"),
+    ("restore", "target"),
     [
         (RestoreRequest(), "/data-restored/one"),
         (RestoreRequest(inside="day/1"), "/data-restored/one/day/1"),
@@ -33,8 +33,8 @@ ONE = SnapshotRecord(
         (RestoreRequest(in_place=True), "/data"),
     ],
 )
-def test_the_default_target_is_beside_the_original(wish: RestoreRequest, target: str) -> None:
-    assert wish.target(ONE) == target
+def test_the_default_target_is_beside_the_original(restore: RestoreRequest, target: str) -> None:
+    assert restore.target(SNAPSHOT) == target
 
 
 @pytest.mark.parametrize(

@@ -38,8 +38,8 @@ def listing(tree: Tree) -> Entries:
         for part in filter(None, folder.split("/")):
             here = here.get(part, {}) if isinstance(here, dict) else {}
         for name in sorted(here, key=str.encode):
-            one = here[name]
-            yield name.encode(), entry("dir") if isinstance(one, dict) else entry("file", one)
+            child = here[name]
+            yield name.encode(), entry("dir") if isinstance(child, dict) else entry("file", child)
 
     return entries
 
@@ -47,31 +47,31 @@ def listing(tree: Tree) -> Entries:
 def expected(ours: Tree, theirs: Tree, above: str = "") -> tuple[set[str], set[str]]:
     """Return the topmost missing paths and the differing ones, by plain recursion."""
     lost, differ = set[str](), set[str]()
-    for name, one in ours.items():
+    for name, child in ours.items():
         path = f"{above}/{name}".lstrip("/")
         if name not in theirs:
             lost.add(path)
-        elif isinstance(one, dict) and isinstance(theirs[name], dict):
-            more = expected(one, theirs[name], path)
+        elif isinstance(child, dict) and isinstance(theirs[name], dict):
+            more = expected(child, theirs[name], path)
             lost, differ = lost | more[0], differ | more[1]
-        elif one != theirs[name]:
+        elif child != theirs[name]:
             differ.add(path)
     return lost, differ
 
 
 @given(TREES, TREES)
 def test_missing_and_differing_paths_match_a_recursive_comparison(ours: Tree, theirs: Tree) -> None:
-    found = find_missing(listing(ours), listing(theirs))
+    result = find_missing(listing(ours), listing(theirs))
     lost, differ = expected(ours, theirs)
-    assert {p for p, _ in found.lost} == lost
-    assert set(found.named) == differ
-    assert found.differing == len(differ)
+    assert {p for p, _ in result.lost} == lost
+    assert set(result.named) == differ
+    assert result.differing == len(differ)
 
 
 def test_a_file_that_differs_is_found_where_it_is_named_and_a_directory_is_not() -> None:
-    found = find_missing(listing({"a": 1, "b": 1, "d": {}}), listing({"a": 2, "b": 2, "d": 1}), frozenset({"a", "d"}))
-    assert set(found.wanted) == {"a"}
-    assert found.named == ["b", "d"]
+    result = find_missing(listing({"a": 1, "b": 1, "d": {}}), listing({"a": 2, "b": 2, "d": 1}), frozenset({"a", "d"}))
+    assert set(result.wanted) == {"a"}
+    assert result.named == ["b", "d"]
 
 
 def test_too_many_missing_paths_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -84,16 +84,16 @@ def test_too_many_missing_paths_are_refused(monkeypatch: pytest.MonkeyPatch) -> 
 @given(st.lists(st.tuples(st.sampled_from(["/a", "/b"]), st.text("xyz", min_size=1, max_size=9)), max_size=500))
 def test_batches_lose_nothing_and_are_no_longer_than_a_command_line(wanted: list[tuple[str, str]]) -> None:
     items = [(folder, Item(source=f"/s{folder}/{name}", name=name)) for folder, name in wanted]
-    found = plan_batches(items)
-    assert sorted((b.folder, i.name) for b in found for i in b.items) == sorted(wanted)
-    assert all(1 <= len(b.items) <= BATCH_ITEMS for b in found)
+    batches = plan_batches(items)
+    assert sorted((b.folder, i.name) for b in batches for i in b.items) == sorted(wanted)
+    assert all(1 <= len(b.items) <= BATCH_ITEMS for b in batches)
     long = [("/a", Item(source="/" + "x" * 20_000, name=str(n))) for n in range(5)]
     assert [len(b.items) for b in plan_batches(long)] == [2, 2, 1]
 
 
 def test_paths_are_passed_literally_and_large_copies_use_distcp() -> None:
-    one = copy_argv("/opt/hadoop", "hdfs", "prod", ["/d/.snapshot/s/a[1]*"], "/d/stage", size_bytes=5)
-    assert one == (
+    child = copy_argv("/opt/hadoop", "hdfs", "prod", ["/d/.snapshot/s/a[1]*"], "/d/stage", size_bytes=5)
+    assert child == (
         "env", "HADOOP_USER_NAME=hdfs", "/opt/hadoop", "fs", "-cp", "-ptopax", r"hdfs://prod/d/.snapshot/s/a\[1\]\*",
         "hdfs://prod/d/stage",
     )  # fmt: skip
@@ -103,10 +103,12 @@ def test_paths_are_passed_literally_and_large_copies_use_distcp() -> None:
 
 
 def test_each_batch_is_a_step_with_its_own_staging_directory() -> None:
-    found = plan_batches([("/a", Item(source="/s/x", name="x")), ("/b", Item(source="/s/y", name="y", overwrite=True))])
+    batches = plan_batches(
+        [("/a", Item(source="/s/x", name="x")), ("/b", Item(source="/s/y", name="y", overwrite=True))]
+    )
     record = SnapshotRecord(id="one", destination="/s", what=(), taken_at=datetime.now(UTC), status="complete")
     targets = copy_targets(
-        record, found, [1, 2], [None, "/b"], stamp="T", host="node4", program="hadoop", checksums=None
+        record, batches, [1, 2], [None, "/b"], stamp="T", host="node4", program="hadoop", checksums=None
     )
     assert [t.acts for t in targets] == [ACTIONS, ACTIONS]
     assert len({t.name for t in targets}) == len({t.args["stage"] for t in targets}) == 2

@@ -41,8 +41,8 @@ class TestRecords:
             1: {"bdops.of": {"name": "old-name", "dir": "/data"}, "bdops.hold": {"reason": "audit"}},
             2: {"bdops.made": {"by": "ops", "size_bytes": 5}, "bdops.proved": {"at": NOON.isoformat(), "how": "x"}},
         }
-        one, two = build_records(ROOT, [snapshot("new-name", 1), snapshot("b", 2)], notes)
-        assert (one.id, one.hold, one.status, one.proved_at) == ("new-name", "audit", "complete", None)
+        first, two = build_records(ROOT, [snapshot("new-name", 1), snapshot("b", 2)], notes)
+        assert (first.id, first.hold, first.status, first.proved_at) == ("new-name", "audit", "complete", None)
         assert (two.by, two.size_bytes, two.proved_at, two.hold) == ("ops", 5, NOON, None)
 
     def test_a_deleted_snapshot_neither_counts_nor_is_held(self) -> None:
@@ -53,10 +53,10 @@ class TestRecords:
         assert "deleted outside bdops" in (gone.error or "")
 
     def test_a_cleared_note_is_none(self) -> None:
-        (one,) = build_records(
+        (first,) = build_records(
             ROOT, [snapshot("a", 1)], {1: {"bdops.hold": {}, "bdops.needed": {}, "bdops.proved": {}}}
         )
-        assert (one.hold, one.needed, one.proved_at) == (None, None, None)
+        assert (first.hold, first.needed, first.proved_at) == (None, None, None)
 
     def test_attributes_of_others_are_no_notes_and_garbage_is_named(self) -> None:
         assert decode_notes(
@@ -80,14 +80,14 @@ class TestSample:
                 sample.offer(f"f{n}", size)
             return sample.chosen()
 
-        found = chosen()
-        assert found == chosen()
-        assert len(found) <= count
-        assert sum(size for _, size in found) <= room
-        assert len({path for path, _ in found}) == len(found)
-        assert all(sizes[int(path[1:])] == size for path, size in found)
+        result = chosen()
+        assert result == chosen()
+        assert len(result) <= count
+        assert sum(size for _, size in result) <= room
+        assert len({path for path, _ in result}) == len(result)
+        assert all(sizes[int(path[1:])] == size for path, size in result)
         if any(size <= room for size in sizes):
-            assert found
+            assert result
 
     def test_each_file_is_chosen_about_as_often_as_any_other(self) -> None:
         hits = dict.fromkeys(range(10), 0)
@@ -128,9 +128,9 @@ def test_a_file_without_any_good_copy_is_unreadable_and_never_in_the_sample() ->
         ("/data/.snapshot/s/d/bad", with_block(2, corrupt=True)),
     ]
     sample = restore_test.Sample("x", 10, 1000)
-    found = restore_test.check_files("/data/.snapshot/s", files, sample, Nobody())
-    assert found.unreadable == ["d/lost", "d/bad"]
-    assert (found.files, found.under_replicated) == (4, 1)
+    result = restore_test.check_files("/data/.snapshot/s", files, sample, Nobody())
+    assert result.unreadable == ["d/lost", "d/bad"]
+    assert (result.files, result.under_replicated) == (4, 1)
     assert [path for path, _ in sample.chosen()] == ["thin", "whole"]
 
 
@@ -230,17 +230,17 @@ class TestCopy:
         return distcp.plan(self.source, target, "hdfs://dr/data", **asked)
 
     def test_from_the_newest_that_both_have_to_the_newest(self) -> None:
-        found = self.plan(self.target("a", "b"), options=("-m", "4"))
-        assert found.holds is True
-        assert found.command == (
+        result = self.plan(self.target("a", "b"), options=("-m", "4"))
+        assert result.holds is True
+        assert result.command == (
             "hadoop", "distcp", "-update", "-diff", "b", "c", "-pugpxb", "-m", "4", "hdfs://here/data", "hdfs://dr/data",
         )  # fmt: skip
 
     def test_nothing_in_common_is_copied_whole_from_the_snapshot(self) -> None:
-        found = self.plan(self.target())
-        assert (found.older, found.holds) == (None, True)
-        assert found.command[-2:] == ("hdfs://here/data/.snapshot/c", "hdfs://dr/data")
-        assert "-diff" not in found.command
+        result = self.plan(self.target())
+        assert (result.older, result.holds) == (None, True)
+        assert result.command[-2:] == ("hdfs://here/data/.snapshot/c", "hdfs://dr/data")
+        assert "-diff" not in result.command
 
     def test_the_one_in_common_is_older_than_the_one_that_is_wanted(self) -> None:
         assert self.plan(self.target("a", "c"), newer="b").older == "a"
@@ -291,24 +291,24 @@ class TestRestored:
             return ((p, a_file(files[p])) for p in in_walk_order(files))
 
         same = Checksum("MD5", "1")
-        found = verify.compare(
+        result = verify.compare(
             tree(ours), tree(theirs), restore_test.Sample("", 100, 0), lambda p: (same, same), Nobody()
         )
-        assert found.files == len(ours.keys() | theirs.keys())
-        assert found.different == sum(1 for p in ours.keys() | theirs.keys() if ours.get(p) != theirs.get(p))
-        assert found.checksums == sum(1 for p in ours if ours[p] and ours[p] == theirs.get(p))
+        assert result.files == len(ours.keys() | theirs.keys())
+        assert result.different == sum(1 for p in ours.keys() | theirs.keys() if ours.get(p) != theirs.get(p))
+        assert result.checksums == sum(1 for p in ours if ours[p] and ours[p] == theirs.get(p))
 
     def test_another_checksum_is_a_difference_and_another_kind_of_one_is_not(self) -> None:
         answers = {"a": ("X", "1", "X", "2"), "b": ("X", "1", "Y", "2"), "c": ("X", "1", "X", "1")}
 
         def checksums(path: str) -> tuple[Checksum, Checksum]:
-            one, a, other, b = answers[path]
-            return Checksum(one, a), Checksum(other, b)
+            first_kind, a, other, b = answers[path]
+            return Checksum(first_kind, a), Checksum(other, b)
 
         tree = [(p, a_file(5)) for p in answers]
-        found = verify.compare(tree, tree, restore_test.Sample("", 100, 0), checksums, Nobody())
-        assert (found.different, found.checksums, found.incomparable) == (1, 2, 1)
-        assert found.named == ["a: different checksum"]
+        result = verify.compare(tree, tree, restore_test.Sample("", 100, 0), checksums, Nobody())
+        assert (result.different, result.checksums, result.incomparable) == (1, 2, 1)
+        assert result.named == ["a: different checksum"]
 
     def test_without_a_sample_every_checksum_is_compared(self) -> None:
         asked: list[str] = []
@@ -318,6 +318,6 @@ class TestRestored:
             return Checksum("X", "1"), Checksum("X", "2" if path == "b" else "1")
 
         tree = [(p, a_file(5)) for p in "abc"]
-        found = verify.compare(tree, tree, None, checksums, Nobody())
+        result = verify.compare(tree, tree, None, checksums, Nobody())
         assert asked == ["a", "b", "c"]
-        assert found.named == ["b: different checksum"]
+        assert result.named == ["b: different checksum"]
