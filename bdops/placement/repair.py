@@ -238,7 +238,7 @@ class _Repairer:
     def _donors(self, aim: int, node: int) -> list[int]:
         return self._partners(aim, node, self.work.load[aim] - self.work.low[aim])
 
-    def _takers(self, aim: int, node: int) -> list[int]:
+    def _recipients(self, aim: int, node: int) -> list[int]:
         return self._partners(aim, node, self.work.high[aim] - self.work.load[aim])
 
     def _move_in(self, aim: int, node: int, amount: float) -> _Step | None:
@@ -263,7 +263,7 @@ class _Repairer:
     def _swap(self, aim: int, node: int, over: float) -> _Step | None:
         """Return the cheapest good swap of two copies with one of the likeliest partners."""
         work = self.work
-        partners = self._takers(aim, node) if over > 0 else self._donors(aim, node)
+        partners = self._recipients(aim, node) if over > 0 else self._donors(aim, node)
         ours = self._candidates(aim, node, abs(over))
         if not len(ours):
             return None

@@ -77,13 +77,13 @@ def zone_flow(
     top_added = unlimited if most_added is None else np.maximum(most_added, lack) / scale
     top_removed = unlimited if most_removed is None else np.maximum(most_removed, surplus) / scale
     away = 0 if natural is None else zones
-    each, ones = np.arange(zones), np.ones(zones)
+    each, unit = np.arange(zones), np.ones(zones)
     held = 2 * zones + np.arange(classes * zones)
     beyond = 2 * zones + classes * zones + np.arange(away)
     # Each zone: added - removed - held = -load. Each class: held in all zones = total.
     rows = [each, each, np.tile(each, classes), zones + np.repeat(np.arange(classes), zones)]
     columns = [each, zones + each, held, held]
-    values = [ones, -ones, -np.ones(len(held)), np.ones(len(held))]
+    values = [unit, -unit, -np.ones(len(held)), np.ones(len(held))]
     row_low = [-load / scale, limits.total / scale]
     row_high = [-load / scale, limits.total / scale]
     if natural is not None:
@@ -92,12 +92,12 @@ def zone_flow(
             number = zones + classes + side * zones + each
             rows += [number, number]
             columns += [each, beyond]
-            values += [ones, sign * ones]
+            values += [unit, sign * unit]
         row_low += [np.full(zones, -np.inf), natural / scale]
         row_high += [natural / scale, np.full(zones, np.inf)]
     solution = minimize(
         LinearProgram(
-            cost=np.concatenate([ones, np.zeros(zones + len(held)), np.full(away, 1e-3)]),
+            cost=np.concatenate([unit, np.zeros(zones + len(held)), np.full(away, 1e-3)]),
             low=np.concatenate([lack / scale, surplus / scale, np.zeros(len(held) + away)]),
             high=np.concatenate([top_added, top_removed, limits.most.reshape(-1) / scale, np.full(away, np.inf)]),
             rows=np.concatenate(rows),

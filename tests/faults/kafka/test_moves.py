@@ -156,7 +156,7 @@ def killed_at_any_event(
 
 
 def take_back(lab: Lab, bdops: Bdops, placed: Callable[[Lab], Mapping[Any, Any]], first: Mapping[Any, Any]) -> None:
-    """The whole way back of the newest job: every replica, in its old order and directory, leading again."""
+    """Undo the newest job, and assert that every replica has its old order, directory and leadership."""
     undone = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes", timeout_s=240)
     assert undone.returncode == 0, undone.stderr
     assert placed(lab) == first
@@ -349,7 +349,9 @@ def test_a_rate_stays_while_the_move_of_another_tool_needs_it(lab: Lab, home: Pa
     try:
         kafka_client.reassign(lab, {"theirs-0": (1, 3, 4)})
         assert "other moves need this throttle: theirs-0" in bdops("jobs", "abort", timeout_s=120).stderr
-        assert {one for one in throttled(lab) if one[0].startswith("broker")} == {("broker 3 (node3)", rate, "10000")}
+        assert {item for item in throttled(lab) if item[0].startswith("broker")} == {
+            ("broker 3 (node3)", rate, "10000")
+        }
     finally:
         lab.start(kafka.PROGRAM, "node4")
         kafka_client.wait_state(lab, "their move", ["reassignments"], lambda s: s.reassignments == (), 180)

@@ -80,7 +80,7 @@ def test_a_full_restart_under_load_loses_nothing_and_fails_no_request(lab: Lab, 
     after = job_control.pids(lab, "kafka")
     assert all(after[name] not in (None, pid) for name, pid in before.items())
     assert set(job_control.restarts(lab, "kafka", starts).values()) == {1}
-    # After an election that nobody asked for, the job puts the new controller last.
+    # After an unplanned election, the job restarts the new controller last.
     elected = [
         event["name"].rpartition("/")[2] for event in job_control.newest_events(lab) if event["event"] == "deferred"
     ]
@@ -116,7 +116,7 @@ def test_a_restart_that_is_killed_half_way_is_resumed_under_load(lab: Lab, home:
     starts, first, last = job_control.spawns(lab, "kafka"), orders(lab), controller(lab)
     with observed(lab) as report:
         with job_control.running(lab, home, "kafka", "restart", "--yes") as (_, await_event):
-            # Leaderships are away, the order of replicas is borrowed, and the broker is about to go.
+            # Leadership has moved away, the replica order is overridden, and the broker is about to stop.
             await_event("act_announced", step="0002", act="restart")
         done = bdops("jobs", "resume", timeout_s=RESTART_S)
     assert done.returncode == 0, done.stderr
@@ -133,15 +133,15 @@ def test_a_restart_that_is_killed_half_way_is_resumed_under_load(lab: Lab, home:
 @pytest.mark.timeout(600)
 def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab, home: Path, bdops: Bdops) -> None:
     starts, first, leader = job_control.spawns(lab, "kafka"), orders(lab), controller(lab)
-    one, other = (h for h in kafka.CONTROLLERS if h != leader)
-    with job_control.running(lab, home, "kafka", "restart", f"{one},{leader}", "--yes") as (process, await_event):
+    item, other = (h for h in kafka.CONTROLLERS if h != leader)
+    with job_control.running(lab, home, "kafka", "restart", f"{item},{leader}", "--yes") as (process, await_event):
         await_event("verified", step="0001", act="restart")
         lab.kill(kafka.PROGRAM, other)
         _, err = process.communicate(timeout=120)
     assert process.returncode == 7, err
     assert f"{lab.name}/kafka/{other}" in err
     assert "bdops jobs resume" in err
-    assert job_control.restarts(lab, "kafka", starts) == {one: 1, leader: 0, other: 0, "node4": 0}
+    assert job_control.restarts(lab, "kafka", starts) == {item: 1, leader: 0, other: 0, "node4": 0}
     assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
     lab.start(kafka.PROGRAM, other)
@@ -149,7 +149,7 @@ def test_another_server_that_dies_meanwhile_pauses_the_job_and_is_named(lab: Lab
     assert orders(lab) == first
     done = bdops("jobs", "resume", timeout_s=RESTART_S)
     assert done.returncode == 0, done.stderr
-    assert job_control.restarts(lab, "kafka", starts) == {one: 1, leader: 1, other: 1, "node4": 0}
+    assert job_control.restarts(lab, "kafka", starts) == {item: 1, leader: 1, other: 1, "node4": 0}
     assert_nothing_is_left(lab)
 
 

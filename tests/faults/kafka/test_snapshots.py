@@ -147,19 +147,23 @@ def assert_nothing_is_left(lab: Lab, bdops: Bdops) -> None:
 
 def test_a_snapshot_has_all_metadata_and_no_secret(lab: Lab, folder: Folder, furnished: int) -> None:
     folder.create("one", "--reason", "nightly")
-    found = folder.content("one")
-    assert found.unread == {}
-    assert found.part("topics")[TOPIC]["configs"] == {"retention.ms": "86400000"}
-    replicas = [p["replicas"] for p in found.part("topics")[TOPIC]["partitions"]]
+    metadata = folder.content("one")
+    assert metadata.unread == {}
+    assert metadata.part("topics")[TOPIC]["configs"] == {"retention.ms": "86400000"}
+    replicas = [p["replicas"] for p in metadata.part("topics")[TOPIC]["partitions"]]
     assert replicas == [[1, 2, 3], [2, 3, 4]]
-    assert ACL_TEXT in found.part("acls")
-    assert found.part("quotas")[f"user {USER}"]["values"] == {"producer_byte_rate": 123456.0}
-    assert found.part("scram_users")[USER] == ["SCRAM-SHA-512"]  # other tests have users of their own
-    assert found.part("brokers")["1"] == {"rack": "r1", "configs": {PLAIN_CONFIG: "16000"}, "secrets": [KEY_PASSWORD]}
-    assert set(found.part("voters")) == {"1", "2", "3"}
-    assert found.part("features")["metadata.version"] > 0
+    assert ACL_TEXT in metadata.part("acls")
+    assert metadata.part("quotas")[f"user {USER}"]["values"] == {"producer_byte_rate": 123456.0}
+    assert metadata.part("scram_users")[USER] == ["SCRAM-SHA-512"]  # other tests have users of their own
+    assert metadata.part("brokers")["1"] == {
+        "rack": "r1",
+        "configs": {PLAIN_CONFIG: "16000"},
+        "secrets": [KEY_PASSWORD],
+    }
+    assert set(metadata.part("voters")) == {"1", "2", "3"}
+    assert metadata.part("features")["metadata.version"] > 0
     # Two records have each time: the one at the offset that was committed is the second of them.
-    assert found.part("groups")[GROUP]["offsets"][f"{TOPIC}-0"] == {
+    assert metadata.part("groups")[GROUP]["offsets"][f"{TOPIC}-0"] == {
         "offset": COMMITTED,
         "timestamp_ms": furnished + COMMITTED // 2 * 1000,
         "log_end": RECORDS,
@@ -183,8 +187,8 @@ def test_drift_is_reported_and_brought_back_and_what_came_later_stays(lab: Lab, 
     kafka_client.commit(lab, "billing", "orders", {0: 1})
     try:
         drift = folder.run("diff", "one", "--detailed-exitcode", "-o", "json", code=6).json["data"]["differences"]
-        told = {(d["part"], d["name"], d["change"]) for d in drift}
-        assert told == {
+        reported = {(d["part"], d["name"], d["change"]) for d in drift}
+        assert reported == {
             ("topics", "orders", "changed"),
             ("topics", TOPIC, "removed"),
             ("topics", EXTRA, "added"),
@@ -194,9 +198,9 @@ def test_drift_is_reported_and_brought_back_and_what_came_later_stays(lab: Lab, 
         }
         # `orders` had no retention of its own: that it has one now goes away only when it is named.
         named = ("config=topic/orders/*", "records=topic/orders", f"topic={EXTRA}")
-        done = folder.run("restore", "one", *(word for one in named for word in ("--delete", one)))
-        said = " ".join(e["text"] for e in job_control.events_of(lab, "said"))
-        assert "retention.ms was 777600000" in said
+        done = folder.run("restore", "one", *(word for item in named for word in ("--delete", item)))
+        messages = " ".join(e["text"] for e in job_control.events_of(lab, "said"))
+        assert "retention.ms was 777600000" in messages
         assert "SCRAM" not in done.stderr, "the user is there"
         after = folder.run("diff", "one", "--part", "topics", "--part", "acls", "--part", "quotas", "-o", "json")
         assert [d["what"] for d in after.json["data"]["differences"]] == ["id"], "a topic that came back has another id"
@@ -240,22 +244,22 @@ def test_a_restore_that_is_killed_at_any_event_is_finished(lab: Lab, folder: Fol
         set_quota(lab, 1.0)
         kafka_client.set_configs(lab, "topic", TOPIC, {"retention.ms": "5000000"})
         gone = ["quota", "acl", "config"]
-        lab.wait(f"{gone} to be changed", lambda: len(found()) == len(gone), 30)
+        lab.wait(f"{gone} to be changed", lambda: len(result()) == len(gone), 30)
 
-    def found() -> list[Any]:
+    def result() -> list[Any]:
         return list(differences(folder.content("one"), read_metadata(lab.deployment("kafka"), timestamps=False)))
 
     disturb()
     folder.run("restore", "one")
     events = len(job_control.newest_events(lab))
-    assert found() == []
+    assert result() == []
     for when, number in job_control.moments(events, MOMENTS):
         moment = f"killed {when} event {number} of {events}"
         disturb()
         assert folder.killed(when, number, "restore", "one") in (-9, 0), moment
         resumed = bdops("jobs", "resume", timeout_s=120)
         assert resumed.returncode == 0 or "no job is" in resumed.stderr, f"{moment}: {resumed.stderr}"
-        assert found() == [], moment
+        assert result() == [], moment
     assert_nothing_is_left(lab, bdops)
 
 

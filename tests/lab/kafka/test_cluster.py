@@ -24,7 +24,7 @@ from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.lab.lab import Lab
 from bdops.lab.recipe import Fault
 from tests.support import requirements
-from tests.support.kafka.lab_states import judged, read
+from tests.support.kafka.lab_states import read, run_check
 from tests.support.sampling import faults
 from tests.support.servers import serving, silent
 
@@ -124,8 +124,8 @@ def test_a_fault_is_shown_by_the_checks_it_names_and_by_none_after_healing(
     try:
         put_in = bdops("lab", "fault", fault.name, "--name", lab.name)
         assert put_in.returncode == 0, put_in.stderr
-        found = severities(bdops)
-        assert {code for code in fault.shows if found[code] in ("ok", "unknown")} == set(), found
+        findings = severities(bdops)
+        assert {code for code in fault.shows if findings[code] in ("ok", "unknown")} == set(), findings
     finally:
         healed = bdops("lab", "fault", fault.name, "--heal", "--name", lab.name)
     assert healed.returncode == 0, healed.stderr
@@ -142,12 +142,12 @@ def test_a_killed_broker_is_named_by_the_lists_and_blamed(bdops, eventually, lab
         assert all(row["missing"] == [4] for row in rows)
         status = {row["server"]: row for row in bdops("kafka", "status", "-o", "json").json["data"]["servers"]}
         assert status["node4"]["state"] == "fenced, no answer"
-        found = {r["code"]: r for r in bdops("kafka", "check", "-o", "json").json["data"]["checks"]}
-        blamed = {b for f in found["KAFKA_UNDER_REPLICATED"]["objects"] for b in f["blames"]}
+        findings = {r["code"]: r for r in bdops("kafka", "check", "-o", "json").json["data"]["checks"]}
+        blamed = {b for f in findings["KAFKA_UNDER_REPLICATED"]["objects"] for b in f["blames"]}
         assert blamed == {f"{lab.name}/kafka/node4"}
         # What only the dead broker knows is unknown, and what the others know is not.
-        assert found["KAFKA_LOG_DIR_OFFLINE"]["severity"] == "unknown"
-        assert found["KAFKA_GROUP_STOPPED"]["severity"] == "ok"
+        assert findings["KAFKA_LOG_DIR_OFFLINE"]["severity"] == "unknown"
+        assert findings["KAFKA_GROUP_STOPPED"]["severity"] == "ok"
     finally:
         lab.start(kafka.PROGRAM, "node4")
     eventually(all_ok(bdops), 120)
@@ -172,17 +172,17 @@ def test_a_paused_broker_does_not_block_the_others(lab: Lab, eventually, bdops) 
 def test_an_inventory_that_differs_from_the_cluster_is_noticed(lab: Lab) -> None:
     whole = lab.deployment("kafka")
     three = replace(whole, instances=whole.instances[:3])
-    unknown = judged(read(three, "brokers"), "KAFKA_BROKER_UNKNOWN")
+    unknown = run_check(read(three, "brokers"), "KAFKA_BROKER_UNKNOWN")
     assert [f.object for f in unknown.objects] == ["broker 4"]
     last = whole.instances[3]
     other = replace(last, host=replace(last.host, name="node9"), settings=replace(last.settings, node_id=9))
-    missing = judged(read(replace(whole, instances=(*whole.instances, other)), "brokers"), "KAFKA_BROKER_MISSING")
+    missing = run_check(read(replace(whole, instances=(*whole.instances, other)), "brokers"), "KAFKA_BROKER_MISSING")
     assert [f.object for f in missing.objects] == [f"{lab.name}/kafka/node9"]
 
 
 def test_instances_without_a_node_id_are_known_by_their_address(lab: Lab) -> None:
     state = read(elsewhere(lab.deployment("kafka"), node_id=None), "brokers", "log_dirs")
-    assert judged(state, "KAFKA_BROKER_MISSING").severity.value == "ok"
+    assert run_check(state, "KAFKA_BROKER_MISSING").severity.value == "ok"
     assert {d.broker for d in state.log_dirs or ()} == {1, 2, 3, 4}
 
 
@@ -194,11 +194,11 @@ def test_a_broker_is_asked_who_it_is_where_it_advertises_another_name(lab: Lab) 
     deadline = time.monotonic() + 20
     connections = {i.name: connect_instance(i, deadline) for i in deployment.instances if "broker" in i.roles}
     try:
-        found = identify_brokers(deployment.instances, connections, advertised, "", deadline)
+        result = identify_brokers(deployment.instances, connections, advertised, "", deadline)
     finally:
         for connection in connections.values():
             connection.close()
-    assert {name.rpartition("/")[2]: number for name, number in found.items()} == {f"node{n}": n for n in (1, 2, 3, 4)}
+    assert {name.rpartition("/")[2]: number for name, number in result.items()} == {f"node{n}": n for n in (1, 2, 3, 4)}
 
 
 # TLS and SASL to plaintext (test_secure.py has the rest), and servers that are none

@@ -1,4 +1,4 @@
-"""Consumer groups, judged by what real consumers and producers do."""
+"""Consumer groups, run_check by what real consumers and producers do."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bdops.components.kafka.facts.lag import Condition, LagRules, evaluate_group
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.lab.lab import Lab
-from tests.support.kafka.lab_states import judged, read
+from tests.support.kafka.lab_states import read, run_check
 
 pytestmark = pytest.mark.lab("kafka")
 
@@ -33,9 +33,9 @@ def close_samples(monkeypatch, tmp_path: Path) -> None:
 
 
 def group_check(lab: Lab, code: str, group: str) -> str | None:
-    """What a check says of one group, over a window of a second."""
+    """Return the conditions of one group, over a window of one second."""
     state = read(lab.deployment("kafka"), "groups", "group_samples")
-    result = judged(state, code, enough=1, floor=10)
+    result = run_check(state, code, enough=1, floor=10)
     return next((f.severity.value for f in result.objects if f.object == group), None)
 
 
@@ -95,8 +95,8 @@ def test_a_group_that_is_set_back_is_rewound(lab: Lab, topic: str, close_samples
 def conditions(lab: Lab, group: str) -> dict[str, Condition]:
     """Of each partition that the group has offsets of."""
     state = read(lab.deployment("kafka"), "groups", "group_samples")
-    found = evaluate_groups(state.groups or (), state.group_samples or (), LagRules(floor=10, enough_s=1))
-    return next(({p.partition: p.condition for p in g.partitions} for g in found if g.group.name == group), {})
+    lags = evaluate_groups(state.groups or (), state.group_samples or (), LagRules(floor=10, enough_s=1))
+    return next(({p.partition: p.condition for p in g.partitions} for g in lags if g.group.name == group), {})
 
 
 def test_a_topic_that_a_group_has_left_is_no_alarm(lab: Lab, topic: str, close_samples, eventually) -> None:
@@ -134,10 +134,10 @@ def test_an_offset_outside_the_log_is_named(lab: Lab, topic: str, close_samples)
 
         admin.delete_records({TopicPartition(topic, 0): 200})
     state = read(lab.deployment("kafka"), "groups", "group_samples")
-    found = {f.object: f.detail for f in judged(state, "KAFKA_GROUP_OUTSIDE_LOG").objects}
-    assert found["test-late"].startswith("180 records deleted unread")
-    assert "beyond the log end" in found["test-beyond"]
-    assert not judged(state, "KAFKA_GROUP_STOPPED").objects
+    findings = {f.object: f.detail for f in run_check(state, "KAFKA_GROUP_OUTSIDE_LOG").objects}
+    assert findings["test-late"].startswith("180 records deleted unread")
+    assert "beyond the log end" in findings["test-beyond"]
+    assert not run_check(state, "KAFKA_GROUP_STOPPED").objects
     kafka_client.delete_group(lab, "test-late")
     kafka_client.delete_group(lab, "test-beyond")
 
@@ -150,11 +150,11 @@ def test_an_open_transaction_that_holds_consumers_back_is_named(lab: Lab, topic:
         kafka_load.fill(lab, topic, [0], 30)
         kafka_client.consume_until(lab, "test-held", topic, {0: 0})
         state = read(lab.deployment("kafka"), "groups", "group_samples")
-        (finding,) = judged(state, "KAFKA_TRANSACTION_OPEN", open=0).objects
+        (finding,) = run_check(state, "KAFKA_TRANSACTION_OPEN", open=0).objects
         assert finding.object == f"{topic}-0"
         assert "(test-payments) is open" in finding.detail
         assert "blocks 31 records from offset 0" in finding.detail
         out.abort_transaction()
     state = read(lab.deployment("kafka"), "groups", "group_samples")
-    assert not judged(state, "KAFKA_TRANSACTION_OPEN", open=0).objects
+    assert not run_check(state, "KAFKA_TRANSACTION_OPEN", open=0).objects
     kafka_client.delete_group(lab, "test-held")

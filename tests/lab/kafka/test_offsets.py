@@ -68,20 +68,20 @@ def test_a_group_reads_again_from_a_time_on_and_an_undo_reverts_it(
 def test_a_restore_sets_no_offset_that_the_log_does_not_have(lab: Lab, group: str) -> None:
     """The job may be resumed when the records are long deleted: a consumer would begin at its auto.offset.reset."""
     items = {"group": group, "offsets": {f"{TOPIC}-0": 10_000, "deleted-0": 3}, "previous": {}}
-    said: list[str] = []
+    messages: list[str] = []
     with opened_brokers(lab.deployment("kafka"), 30) as brokers:
-        run_step(brokers, "offsets", items, said.append, 30)
+        run_step(brokers, "offsets", items, messages.append, 30)
         number = brokers.any(lambda c, d: coordinator(c, group, d), time.monotonic() + 30)
-        found, _ = committed_offsets(brokers.connections[number], [group], time.monotonic() + 30)
-    assert found[group] == {f"{TOPIC}-0": 20, f"{TOPIC}-1": 5}
-    assert f"{group}: deleted-0 skipped, because these partitions were deleted" in said
+        offsets, _ = committed_offsets(brokers.connections[number], [group], time.monotonic() + 30)
+    assert offsets[group] == {f"{TOPIC}-0": 20, f"{TOPIC}-1": 5}
+    assert f"{group}: deleted-0 skipped, because these partitions were deleted" in messages
 
 
 def committed(lab: Lab, group: str) -> dict[str, int] | None:
     """None: there is no such group."""
     with opened_brokers(lab.deployment("kafka"), 30) as brokers:
-        found, _ = brokers.groups(time.monotonic() + 30)
-    return next((offsets for g, offsets in found.items() if g.name == group), None)
+        result, _ = brokers.groups(time.monotonic() + 30)
+    return next((offsets for g, offsets in result.items() if g.name == group), None)
 
 
 @pytest.mark.thorough  # four commands, and two groups
@@ -113,15 +113,15 @@ def test_offsets_are_deleted_where_no_member_reads_and_an_undo_brings_them_back(
             refused = bdops("kafka", "delete-offsets", group, *more, "--yes")
             assert (refused.returncode, "KAFKA_GROUP_AT_WORK" in refused.stderr) == (5, True), refused.stderr
     with kafka_client.member(lab, group, "test-offsets-new"):
-        one = bdops("kafka", "delete-offsets", group, "--topic", f"{TOPIC}:1", "--yes", "-o", "json")
-        assert one.returncode == 0, one.stderr
+        partial = bdops("kafka", "delete-offsets", group, "--topic", f"{TOPIC}:1", "--yes", "-o", "json")
+        assert partial.returncode == 0, partial.stderr
     kafka_client.delete_topics(lab, ["test-offsets-new"])
     assert committed(lab, group) == {f"{TOPIC}-0": 15}
 
     whole = bdops("kafka", "delete-offsets", group, "--yes", "-o", "json")
     assert (whole.returncode, committed(lab, group)) == (0, None), whole.stderr
     assert bdops("kafka", "delete-offsets", group, "--yes").returncode == 2
-    for done in (whole, one):
+    for done in (whole, partial):
         undone = bdops("jobs", "undo", done.json["data"]["job"], "--yes")
         assert undone.returncode == 0, undone.stderr
     assert committed(lab, group) == before
@@ -163,7 +163,7 @@ def test_lag_is_shown_as_time_with_rates_and_when_it_is_caught_up(lab: Lab, bdop
     kafka_client.delete_topics(lab, [name])
 
 
-def make_anew(lab: Lab) -> None:
+def recreate_topic(lab: Lab) -> None:
     kafka_client.delete_topics(lab, [TOPIC])
     kafka_client.create_topic(lab, TOPIC, [[1, 2, 3], [2, 3, 1]])
     kafka_load.fill(lab, TOPIC, [0, 1], 30)
@@ -173,7 +173,7 @@ def make_anew(lab: Lab) -> None:
 @pytest.mark.parametrize("verb", ["reset-offsets --to earliest", "delete-offsets"])
 def test_an_undo_skips_no_records_of_a_topic_that_was_recreated(lab: Lab, bdops: Bdops, group: str, verb: str) -> None:
     job = bdops("kafka", *verb.split(), group, "--yes", "-o", "json").json["data"]["job"]
-    make_anew(lab)
+    recreate_topic(lab)
     undone = bdops("jobs", "undo", job, "--yes")
     assert not committed(lab, group)
     assert (undone.returncode, "would skip records" in undone.stderr) == (5, True), undone.stderr
@@ -187,9 +187,9 @@ def test_an_undo_that_does_only_a_part_exits_with_1(lab: Lab, bdops: Bdops, grou
         kafka_load.fill(lab, other, [0], 20)
         kafka_client.commit(lab, group, other, {0: 7})
         job = bdops("kafka", "reset-offsets", group, "--to", "earliest", "--yes", "-o", "json").json["data"]["job"]
-        make_anew(lab)
+        recreate_topic(lab)
         undone = bdops("jobs", "undo", job, "--yes", "-o", "json")
-        assert (undone.returncode, [one["name"] for one in undone.json["data"]["left_out"]]) == (1, [TOPIC])
+        assert (undone.returncode, [item["name"] for item in undone.json["data"]["left_out"]]) == (1, [TOPIC])
         assert list(committed(lab, group).values()) == [7]
     finally:
         kafka_client.delete_topics(lab, [other])
@@ -207,7 +207,7 @@ def test_planned_offsets_are_not_set_in_a_topic_that_was_recreated(
         kafka_client.commit(lab, group, TOPIC, {0: 1})
         argv = ("snapshot", "restore", "one", "--topic", TOPIC, "--offsets", "offset", *there)
     start = saved(bdops, tmp_path, "kafka", *argv)
-    make_anew(lab)
+    recreate_topic(lab)
     done = bdops(*start, *UNCHECKED)
     bdops("jobs", "abort")
     assert not committed(lab, group)

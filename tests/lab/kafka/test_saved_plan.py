@@ -30,8 +30,8 @@ def test_the_reviewed_plan_is_carried_out_once_and_only_while_it_holds(
     lab: Lab, bdops: Bdops, topic: str, tmp_path: Path, eventually
 ) -> None:
     def replicas() -> dict[int, tuple[int, ...]]:
-        (found,) = (t for t in kafka_client.state_of(lab, "topics").topics or () if t.name == topic)
-        return {p.id: p.replicas for p in found.partitions}
+        (result,) = (t for t in kafka_client.state_of(lab, "topics").topics or () if t.name == topic)
+        return {p.id: p.replicas for p in result.partitions}
 
     def order(*brokers: int) -> None:
         kafka_client.reassign(lab, {f"{topic}-0": brokers})

@@ -38,8 +38,8 @@ WRONG = "wrong-canary"
 @pytest.fixture(scope="module")
 def secured(home: Path, new_state_dir, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Secured]:
     scratch = tmp_path_factory.mktemp("secured")
-    with secured_lab("kafka", "--kerberos", home=home, state_dir=new_state_dir(), scratch=scratch) as one:
-        yield one
+    with secured_lab("kafka", "--kerberos", home=home, state_dir=new_state_dir(), scratch=scratch) as secured_cluster:
+        yield secured_cluster
 
 
 def test_kerberos_is_a_login_as_well(secured: Secured, eventually) -> None:
@@ -57,7 +57,7 @@ def test_kerberos_is_a_login_as_well(secured: Secured, eventually) -> None:
 
 
 def test_a_token_is_fetched_for_a_client_and_its_secret(secured: Secured) -> None:
-    """Brokers without a key take tokens that nobody signed; the endpoint wants the client's secret."""
+    """The brokers accept unsigned tokens. The token endpoint requires the client's secret."""
     now = int(time.time())
     claims = {"sub": security.OPERATOR, "iat": now, "exp": now + 600}
     parts = ({"alg": "none"}, claims)
@@ -106,8 +106,8 @@ ssl.keystore.password={stores.PASSWORD}
 """,
     )
     broker = lab.deployment("kafka").instances[-1]
-    told = ("--command-config", str(properties), "--list", "--exclude-internal")
-    args = ("--bootstrap-server", f"{broker.host.address}:{broker.settings.port}", *told)
+    arguments = ("--command-config", str(properties), "--list", "--exclude-internal")
+    args = ("--bootstrap-server", f"{broker.host.address}:{broker.settings.port}", *arguments)
     tool = lab.java(
         heap_mb=64, class_path=lab.class_path("kafka"), main="org.apache.kafka.tools.TopicCommand", args=args
     )
@@ -143,8 +143,8 @@ def read(secured: Secured, user: str, *readings: str, **changes: Any) -> KafkaSt
 def as_user(lab: Lab, user: str, **changes: Any) -> Deployment:
     deployment = lab.deployment("kafka")
     sasl = Sasl(mechanism="SCRAM-SHA-512", user=user, password=secret(lab, user))
-    one = replace(Security(protocol="SASL_SSL", ca=str(security.ca_file(lab)), sasl=sasl), **changes)
-    instances = (replace(i, settings=replace(i.settings, security=one)) for i in deployment.instances)
+    login_settings = replace(Security(protocol="SASL_SSL", ca=str(security.ca_file(lab)), sasl=sasl), **changes)
+    instances = (replace(i, settings=replace(i.settings, security=login_settings)) for i in deployment.instances)
     return replace(deployment, instances=tuple(instances))
 
 
@@ -170,8 +170,8 @@ def test_a_restart_and_a_snapshot_with_no_more_than_the_documented_acls(secured:
     assert done.json["data"]["done"] == 1
     secured.run("kafka", "snapshot", "create", "--name", "one", "--yes", "--destination", str(secured.scratch / "b"))
     listed = secured.run("kafka", "snapshot", "list", "--destination", str(secured.scratch / "b"), "-o", "json").json
-    (one,) = listed["data"]["snapshots"]
-    assert one["counts"]
+    (snapshot,) = listed["data"]["snapshots"]
+    assert snapshot["counts"]
 
 
 REFUSED: dict[str, tuple[Callable[[Secured], Path], int, int, str]] = {
@@ -253,16 +253,16 @@ def without(lab: Lab, user: str, kind: str, operation: str) -> Iterator[None]:
     )
 
     pattern = ResourcePatternFilter(ResourceType[kind.upper()], None, ACLResourcePatternType.ANY)
-    one = ACLFilter(f"User:{user}", None, ACLOperation[operation.upper()], ACLPermissionType.ANY, pattern)
+    acl_filter = ACLFilter(f"User:{user}", None, ACLOperation[operation.upper()], ACLPermissionType.ANY, pattern)
     with kafka_client.admin(lab) as client:
-        client.delete_acls([one])
+        client.delete_acls([acl_filter])
     try:
         yield
     finally:
         kafka_users.create_users(lab)
 
 
-TELLS = {
+AFFECTED_FIELDS = {
     ("cluster", "describe"): "groups",
     ("cluster", "describe_configs"): "broker_configs",
     ("topic", "describe"): "topics",
@@ -279,22 +279,24 @@ def test_each_acl_of_the_reader_is_needed_and_named_where_it_lacks(
     what = {"cluster": "the cluster", "topic": "all topics", "group": "all groups"}[kind]
     name = "".join(word.capitalize() for word in operation.split("_"))
 
-    def told() -> bool:
+    def is_reported() -> bool:
         unread = read(secured, security.READER).unread
-        return any(f"lacks {name} on {what}" in w for k, w in unread.items() if k.startswith(TELLS[kind, operation]))
+        return any(
+            f"lacks {name} on {what}" in w for k, w in unread.items() if k.startswith(AFFECTED_FIELDS[kind, operation])
+        )
 
     with without(secured.lab, security.READER, kind, operation):
-        eventually(told, 15)
+        eventually(is_reported, 15)
     eventually(lambda: read(secured, security.READER).unread == {}, 15)
 
 
 def test_a_snapshot_by_a_user_who_may_not_see_all_topics_is_known_to_be_partial(secured: Secured, eventually) -> None:
-    def told() -> bool:
-        found = read_metadata(as_user(secured.lab, security.READER), timestamps=False)
-        return "lacks Describe on all topics" in found.unread.get("topics", "")
+    def is_reported() -> bool:
+        parsed = read_metadata(as_user(secured.lab, security.READER), timestamps=False)
+        return "lacks Describe on all topics" in parsed.unread.get("topics", "")
 
     with without(secured.lab, security.READER, "topic", "describe"):
-        eventually(told, 15)
+        eventually(is_reported, 15)
 
 
 def test_what_the_reader_may_not_do_is_refused_with_the_acl_that_it_lacks(secured: Secured) -> None:

@@ -39,7 +39,7 @@ def write_late(lab: Lab, producer: int, age_s: float) -> bool:
     data = [entry(name=TOPIC, partition_data=[entry.PartitionProduceData(index=0, records=bytes(batch.build()))])]
     request = ProduceRequest(transactional_id="test-gone", acks=-1, timeout_ms=10_000, topic_data=data)
     with opened_brokers(lab.deployment("kafka"), 30) as brokers:
-        # From version 12 on the broker tells the coordinator itself.
+        # From version 12 on, the broker notifies the coordinator itself.
         answer = brokers.connections[1].call(request, deadline=time.monotonic() + 30, max_version=9)
     return not answer.responses[0].partition_responses[0].error_code
 

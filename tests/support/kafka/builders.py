@@ -1,4 +1,4 @@
-"""States of a Kafka cluster in a few words: `cluster(...)` is healthy but for what is said."""
+"""Builders for Kafka states. `cluster(...)` is healthy unless its arguments change that."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from bdops.components.kafka.state import (
 )
 
 Replicas = tuple[Sequence[int], Sequence[int]]
-"""Of a partition: its replicas, and those in sync."""
+"""A partition's replicas and its ISR."""
 
 NOBODY = -1
 
@@ -38,15 +38,15 @@ def partition(number: int, replicas: Sequence[int], isr: Sequence[int] | None = 
 
 def topic(of: str, *partitions: Partition | Replicas | Sequence[int]) -> Topic:
     """Partitions as they are, as (replicas, in sync), or as replicas all in sync."""
-    found = []
+    result = []
     for n, p in enumerate(partitions):
         if isinstance(p, Partition):
-            found.append(p)
+            result.append(p)
         elif isinstance(p[0], int):
-            found.append(partition(n, p))  # type: ignore[arg-type]
+            result.append(partition(n, p))  # type: ignore[arg-type]
         else:
-            found.append(partition(n, *p))  # type: ignore[arg-type]
-    return Topic(name=of, partitions=tuple(found))
+            result.append(partition(n, *p))  # type: ignore[arg-type]
+    return Topic(name=of, partitions=tuple(result))
 
 
 def cluster(

@@ -13,7 +13,7 @@ def read(deployment: Deployment, *readings: str, timeout_s: float = 5) -> KafkaS
     return COMPONENT.read_state(deployment, timeout_s=timeout_s, readings=frozenset(readings) if readings else None)
 
 
-def judged(state: KafkaState, code: str, **limits: float) -> CheckResult:
+def run_check(state: KafkaState, code: str, **limits: float) -> CheckResult:
     override = CheckOverride(limits={name: (value, None) for name, value in limits.items()})
     checks = [c for c in COMPONENT.checks if c.code == code]
     return run_checks(checks, state, component="kafka", overrides={code: override})[0]

@@ -1,4 +1,4 @@
-"""Layouts in a few words, through the same door as files: `layout({"a": [[1, 2], [2, 3]]})`."""
+"""Build layouts with the code that reads files: `layout({"a": [[1, 2], [2, 3]]})`."""
 
 from __future__ import annotations
 
@@ -74,10 +74,10 @@ def _wide(rows: Rows) -> Any:
     return np.array([[*row, *[NONE] * (width - len(row))] for row in rows], dtype=np.int64).reshape(-1, width)
 
 
-def replicas_of(found: Layout, replicas: Any = None) -> list[list[int]]:
+def replicas_of(cluster: Layout, replicas: Any = None) -> list[list[int]]:
     """Rows in broker numbers."""
-    rows = found.copies if replicas is None else replicas
-    return [[int(found.nodes.ids[b]) for b in row if b >= 0] for row in rows]
+    rows = cluster.copies if replicas is None else replicas
+    return [[int(cluster.nodes.ids[b]) for b in row if b >= 0] for row in rows]
 
 
 @st.composite

@@ -72,8 +72,8 @@ class Writer:
         producer.flush(timeout=DRAIN_S)
         producer.close(timeout=10)
 
-    def note_ack(self, number: int, began: float, found: Any) -> None:
-        self.acked[number] = (found.partition, found.offset)
+    def note_ack(self, number: int, began: float, result: Any) -> None:
+        self.acked[number] = (result.partition, result.offset)
         took_ms = (time.monotonic() - began) * 1000
         self.worst_ms = max(self.worst_ms, took_ms)
         self.slow += took_ms > 1000
@@ -192,17 +192,17 @@ class Sampler:
                 self.under.append(f"{name}: in sync {p['isr_nodes']}")
             if p["leader_id"] < 0:
                 self.leaderless.append(name)
-        found = admin.describe_metadata_quorum()["topics"][0]["partitions"][0]
-        end = max(v["last_caught_up_timestamp"] for v in found["current_voters"])
-        if found["leader_epoch"] != self.epoch:
-            self.epoch, self.led_since = found["leader_epoch"], time.monotonic()
+        metadata = admin.describe_metadata_quorum()["topics"][0]["partitions"][0]
+        end = max(v["last_caught_up_timestamp"] for v in metadata["current_voters"])
+        if metadata["leader_epoch"] != self.epoch:
+            self.epoch, self.led_since = metadata["leader_epoch"], time.monotonic()
         # A new leader has not heard of anybody yet, but for the majority that has just elected it.
         new = time.monotonic() - self.led_since < NEW_LEADER_S
-        caught_up = [v["last_caught_up_timestamp"] for v in found["current_voters"]]
+        caught_up = [v["last_caught_up_timestamp"] for v in metadata["current_voters"]]
         following = sum(end - at < BEHIND_MS or (new and at < 0) for at in caught_up)
         self.fewest_voters = min(self.fewest_voters, following)
-        if self.leaders[-1:] != [found["leader_id"]]:
-            self.leaders.append(found["leader_id"])
+        if self.leaders[-1:] != [metadata["leader_id"]]:
+            self.leaders.append(metadata["leader_id"])
         self.samples += 1
 
 
@@ -219,9 +219,9 @@ def log_ends(hosts: list[str], topic: str, partitions: int) -> dict[int, int]:
     """Partition -> log end offset, by a client that knows the cluster as it is now."""
     admin = KafkaAdminClient(bootstrap_servers=hosts)
     wanted = {TopicPartition(topic, n): OffsetSpec.LATEST for n in range(partitions)}
-    found = admin.list_partition_offsets(wanted)
+    offsets = admin.list_partition_offsets(wanted)
     admin.close()
-    return {tp.partition: result.offset for tp, result in found.items()}
+    return {tp.partition: result.offset for tp, result in offsets.items()}
 
 
 def main() -> None:

@@ -20,7 +20,7 @@ MISSING_4 = of("orders", 1, 2, 3) | of("__consumer_offsets", 1, 2, 3)
 
 
 def state(name: str) -> KafkaState:
-    found = load_state(DATA / f"{name}.json", {"kafka": KafkaState})
-    assert isinstance(found, KafkaState)
+    cluster_state = load_state(DATA / f"{name}.json", {"kafka": KafkaState})
+    assert isinstance(cluster_state, KafkaState)
     # No backups are configured, except in the minimal states, where that is unknown too.
-    return found if name in ("bare", "topics_only") else replace(found, backups=SnapshotStatus())
+    return cluster_state if name in ("bare", "topics_only") else replace(cluster_state, backups=SnapshotStatus())

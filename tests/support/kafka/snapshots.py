@@ -45,12 +45,12 @@ def group(state: str = "Empty", **offsets: Any) -> dict[str, Any]:
 
 
 def metadata(unread: dict[str, str] | None = None, **parts: Any) -> Metadata:
-    found = {name: {} for name in PARTS} | {"brokers": {"1": broker(), "2": broker(), "3": broker()}} | parts
-    return Metadata(cluster="prod", cluster_id="c", taken_at=AT, parts=found, unread=unread or {})
+    result = {name: {} for name in PARTS} | {"brokers": {"1": broker(), "2": broker(), "3": broker()}} | parts
+    return Metadata(cluster="prod", cluster_id="c", taken_at=AT, parts=result, unread=unread or {})
 
 
-def planned(snapshot: Metadata, live: Metadata, *, logs: Logs | None = None, **wish: Any) -> Restore:
-    return plan_restore(snapshot, live, Selection(**wish), logs or Logs())
+def planned(snapshot: Metadata, live: Metadata, *, logs: Logs | None = None, **selection: Any) -> Restore:
+    return plan_restore(snapshot, live, Selection(**selection), logs or Logs())
 
 
 def work(restore: Restore) -> dict[str, Any]:

@@ -162,10 +162,10 @@ def test_no_possible_plan_moves_less_than_the_bound(
     )
     solution = propose_bytes(layout, request)
     wanted = wanted_factors(layout, request)
-    takers = [index for index in range(4) if index not in drain]
+    receivers = [index for index in range(4) if index not in drain]
     choices = []
     for number in range(len(rows)):
-        sets = [set(chosen) for chosen in itertools.combinations(takers, int(wanted[number]))]
+        sets = [set(chosen) for chosen in itertools.combinations(receivers, int(wanted[number]))]
         choices.append([s for s in sets if not excess(layout, request, s, int(wanted[number]))])
     best: tuple[int, int] | None = None
     before = as_sets(layout.copies)

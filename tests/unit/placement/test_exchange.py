@@ -33,17 +33,17 @@ def planned(layout: Layout, request: Request) -> PlanFigures:
 
 def held(layout: Layout, copies: NDArray[np.int16]) -> NDArray[np.int64]:
     """[groups, nodes]"""
-    found = np.zeros((len(layout.groups), NODES), dtype=np.int64)
-    np.add.at(found, (layout.group_of()[:, None], copies), 1)
-    return found
+    result = np.zeros((len(layout.groups), NODES), dtype=np.int64)
+    np.add.at(result, (layout.group_of()[:, None], copies), 1)
+    return result
 
 
 def test_even_counts_stay_even_when_bytes_are_balanced() -> None:
     """Single moves would spoil them, and a balancer that goes by counts would undo the plan."""
-    found = planned(even_counts(), EVEN)
-    assert set(found.after["count"]) == {80}
-    assert not found.solution.residual
-    assert 0 < found.change.moved_bytes <= 1.1 * found.solution.bound.moved_bytes
+    plan = planned(even_counts(), EVEN)
+    assert set(plan.after["count"]) == {80}
+    assert not plan.solution.residual
+    assert 0 < plan.change.moved_bytes <= 1.1 * plan.solution.bound.moved_bytes
 
 
 def test_a_node_gets_no_more_of_a_group_than_it_may_hold() -> None:
@@ -67,13 +67,13 @@ def test_a_node_may_end_with_many_more_copies_than_any_had() -> None:
 def test_no_disk_stays_over_its_limit_and_none_is_filled_up_to_a_share(balance: tuple[Measure, ...]) -> None:
     layout = even_counts([200] * 9 + [400] * 3)
     request = replace(EVEN, balance=balance, most_bytes=bytes_until(layout, 0.65))
-    found = planned(layout, request)
-    over = np.maximum(found.before["bytes"] - 0.65 * layout.nodes.total_bytes, 0).sum()
-    assert (found.after["bytes"] <= 0.65 * layout.nodes.total_bytes).all()
-    assert 0 < over == pytest.approx(found.solution.bound.moved_bytes)
-    assert found.change.moved_bytes <= 1.1 * over
-    assert "count" not in balance or set(found.after["count"]) == {80}
-    assert not planned(replace(layout, copies=found.solution.copies), request).change.moved_copies
+    plan = planned(layout, request)
+    over = np.maximum(plan.before["bytes"] - 0.65 * layout.nodes.total_bytes, 0).sum()
+    assert (plan.after["bytes"] <= 0.65 * layout.nodes.total_bytes).all()
+    assert 0 < over == pytest.approx(plan.solution.bound.moved_bytes)
+    assert plan.change.moved_bytes <= 1.1 * over
+    assert "count" not in balance or set(plan.after["count"]) == {80}
+    assert not planned(replace(layout, copies=plan.solution.copies), request).change.moved_copies
 
 
 def test_what_else_is_on_a_disk_counts_towards_its_limit() -> None:
@@ -105,8 +105,8 @@ def with_an_empty_node() -> Layout:
 
 
 def test_nodes_far_from_their_count_get_several_copies_per_search(rule_checks: list[int]) -> None:
-    found = planned(with_an_empty_node(), replace(EVEN, tolerance={"bytes": 1000.0, "count": 0.0}))
-    assert found.change.moved_copies == 200
+    plan = planned(with_an_empty_node(), replace(EVEN, tolerance={"bytes": 1000.0, "count": 0.0}))
+    assert plan.change.moved_copies == 200
     assert len(rule_checks) < 100
 
 

@@ -27,13 +27,13 @@ def _crossing(seed: int, *, factor: int, rows: int) -> Layout:
     )
 
 
-def _verdict(found: Layout, request: Request, row: int, members: frozenset[int]) -> Verdict:
+def _verdict(cluster: Layout, request: Request, row: int, members: frozenset[int]) -> Verdict:
     """What counts, the most important first: too many in zones, in update domains, moved, the leader dropped."""
-    old = {int(b) for b in found.copies[row] if b >= 0}
+    old = {int(b) for b in cluster.copies[row] if b >= 0}
     return (
-        *brute.violations(found, request, row, members),
+        *brute.violations(cluster, request, row, members),
         len(members - old),
-        brute.leader_of(found, row) not in members,
+        brute.leader_of(cluster, row) not in members,
     )
 
 
@@ -46,11 +46,11 @@ def test_each_row_has_the_best_of_all_places(
     if few_arcs:
         monkeypatch.setattr(single_rows, "MAX_ARCS", 50)
     more = asked == "more copies"
-    found = _crossing(seed, factor=2 if more else 3, rows=40)
+    result = _crossing(seed, factor=2 if more else 3, rows=40)
     request = Request(factors={0: 3}) if more else Request(drain=frozenset({0}))
-    plan = propose_exact(found, request)
-    receivers = brute.receivers_of(found, request)
+    plan = propose_exact(result, request)
+    receivers = brute.receivers_of(result, request)
     for row, new in enumerate(plan.copies.tolist()):
-        best = min(_verdict(found, request, row, frozenset(c)) for c in combinations(receivers, 3))
-        assert _verdict(found, request, row, frozenset(new)) == best, f"row {row}"
+        best = min(_verdict(result, request, row, frozenset(c)) for c in combinations(receivers, 3))
+        assert _verdict(result, request, row, frozenset(new)) == best, f"row {row}"
     assert plan.optimal

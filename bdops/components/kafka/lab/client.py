@@ -196,8 +196,8 @@ def log_ends(lab: Lab, topic: str) -> dict[int, int]:
 
     partitions = next(t.partitions for t in state_of(lab, "topics").topics or () if t.name == topic)
     with admin(lab) as client:
-        found = client.list_partition_offsets({TopicPartition(topic, p.id): OffsetSpec.LATEST for p in partitions})
-    return {tp.partition: result.offset for tp, result in found.items()}
+        offsets = client.list_partition_offsets({TopicPartition(topic, p.id): OffsetSpec.LATEST for p in partitions})
+    return {tp.partition: result.offset for tp, result in offsets.items()}
 
 
 def commit(lab: Lab, group: str, topic: str, offsets: Mapping[int, int]) -> None:

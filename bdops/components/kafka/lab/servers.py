@@ -176,8 +176,8 @@ def identities(lab: Lab) -> Mapping[str, str]:
         fresh = file.with_suffix(".new")
         fresh.write_text(json.dumps(ids) + "\n")
         fresh.replace(file)
-    found: dict[str, str] = json.loads(file.read_text())
-    return found
+    result: dict[str, str] = json.loads(file.read_text())
+    return result
 
 
 def _uuid() -> str:

@@ -155,7 +155,7 @@ class KafkaDriver(BaseDriver):
     def consequences(self, state: KafkaState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(self.cluster(state), instances, verb)
 
-    def verify_started(self, state: KafkaState, step: Step, act: str, baseline: Mapping[str, Any]) -> Progress:
+    def verify_started(self, state: KafkaState, step: Step, action: str, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
         return restart.server_recovered(self.cluster(state), step.instance, baseline)
 
@@ -351,27 +351,25 @@ class KafkaDriver(BaseDriver):
         configs = read_state(self._deployment, timeout_s=request_timeout(READ_TIMEOUT_S), readings=THROTTLE_FIELDS)
         return stale_throttles(configs)
 
-    def clear(self, leftover: StaleSetting) -> None:
+    def clear(self, setting: StaleSetting) -> None:
         """Delete a dynamic setting. Raises OperationFailed if it is set in server.properties."""
-        kind, name = parse_entity(leftover.object)
+        kind, name = parse_entity(setting.object)
         deadline = time.monotonic() + request_timeout(ALTER_TIMEOUT_S)
         # Only the broker itself accepts changes to its own settings.
         only = int(name) if kind == BROKER and name else None
-        self._with_connection(
-            deadline, lambda c: alter.set_configs(c, kind, name, {leftover.key: None}, deadline), only
-        )
-        if kind != BROKER or leftover.key not in BROKER_THROTTLES:
+        self._with_connection(deadline, lambda c: alter.set_configs(c, kind, name, {setting.key: None}, deadline), only)
+        if kind != BROKER or setting.key not in BROKER_THROTTLES:
             return
         # The broker learns of the change from the controllers a moment later.
         visible_by = time.monotonic() + CONFIG_PROPAGATION_S
-        while remaining := remaining_throttles(leftover, self.stale_settings(self._leaders().state)):
+        while remaining := remaining_throttles(setting, self.stale_settings(self._leaders().state)):
             if time.monotonic() < visible_by:
                 time.sleep(READ_AGAIN_S)
                 continue
-            if any(x.object == leftover.object for x in remaining):
+            if any(x.object == setting.object for x in remaining):
                 raise OperationFailed(
-                    f"{leftover.key} is set in server.properties",
-                    where=leftover.object,
+                    f"{setting.key} is set in server.properties",
+                    where=setting.object,
                     hint="Remove it there and restart the broker.",
                     code="SET_IN_FILE",
                 )

@@ -77,12 +77,12 @@ def topic_settings(
 ) -> dict[str, tuple[dict[str, str], dict[str, str]]]:
     """Return (topic-level configs, effective configs) for each topic that still exists."""
     names = sorted(topics)
-    found = {}
+    actual = {}
     for at in range(0, len(names), TOPICS_AT_ONCE):
         for result in _describe_configs(connection, _TOPIC, names[at : at + TOPICS_AT_ONCE], deadline):
             overrides = _values(c for c in result.configs if c.config_source == _SET_FOR_TOPIC)
-            found[result.resource_name] = overrides, _values(result.configs)
-    return found
+            actual[result.resource_name] = overrides, _values(result.configs)
+    return actual
 
 
 def broker_configs(connection: Connection, broker: int | None, deadline: float) -> dict[str, Any]:
@@ -99,11 +99,11 @@ def broker_configs(connection: Connection, broker: int | None, deadline: float) 
 def _dynamic_configs(
     connection: Connection, kind: int, names: Iterable[str], source: int, deadline: float
 ) -> dict[str, tuple[dict[str, str], list[str]]]:
-    found = {}
+    actual = {}
     for result in _describe_configs(connection, kind, names, deadline):
         matching = [c for c in result.configs if c.config_source == source]
-        found[result.resource_name] = _values(matching), sorted(c.name for c in matching if c.is_sensitive)
-    return found
+        actual[result.resource_name] = _values(matching), sorted(c.name for c in matching if c.is_sensitive)
+    return actual
 
 
 def _describe_configs(connection: Connection, kind: int, names: Iterable[str], deadline: float) -> list[Any]:
@@ -171,11 +171,11 @@ def scram_users(connection: Connection, deadline: float) -> dict[str, list[str]]
     """Return each user's SCRAM mechanisms. The protocol never exposes salts or keys."""
     response = connection.call(DescribeUserScramCredentialsRequest(users=None), deadline=deadline)
     raise_for(response.error_code, response.error_message, "describe SCRAM users")
-    found = {}
+    actual = {}
     for result in response.results:
         raise_for(result.error_code, result.error_message, f"describe SCRAM user {result.user}")
-        found[result.user] = sorted(MECHANISMS.get(c.mechanism, str(c.mechanism)) for c in result.credential_infos)
-    return found
+        actual[result.user] = sorted(MECHANISMS.get(c.mechanism, str(c.mechanism)) for c in result.credential_infos)
+    return actual
 
 
 def finalized_features(connection: Connection, deadline: float) -> dict[str, int]:

@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
-from bdops.checks.engine import file_hint
 from bdops.components.kafka.collect.describe_output import WHOLE_OUTPUT
 from bdops.components.kafka.facts.cluster import (
     adding_replicas,
@@ -55,7 +54,7 @@ def require(state: KafkaState, *readings: str) -> None:
 def missing_field_hint(state: KafkaState, field: str) -> str:
     """Return the hint for a missing state field."""
     if state.servers is None and field not in state.unread:
-        return file_hint(f"{state.cluster}/kafka")
+        return "The file does not contain this. Save a complete state with `bdops kafka state save FILE`."
     return "Run `bdops kafka check` to see which servers respond."
 
 

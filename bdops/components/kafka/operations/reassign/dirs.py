@@ -156,7 +156,7 @@ def undo_dir_moves(state: KafkaState, steps: Sequence[Step]) -> tuple[Target, ..
 
 def dir_action(reassigner: Reassigner, name: str) -> Action:
     """Return the action with this name."""
-    acts = {
+    actions = {
         THROTTLE_DIRS: Action(lambda step, context: _throttle(reassigner, _batch(step), context)),
         MOVE_DIRS: Action(
             lambda step, context: _move(reassigner, _batch(step), context),
@@ -165,7 +165,7 @@ def dir_action(reassigner: Reassigner, name: str) -> Action:
         ),
         UNTHROTTLE_DIRS: Action(lambda step, context: _unthrottle(_batch(step), context)),
     }
-    return acts[name]
+    return actions[name]
 
 
 def _batch(step: Step) -> DirBatch:

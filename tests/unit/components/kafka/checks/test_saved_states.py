@@ -20,7 +20,7 @@ from tests.support.answers import checks_of
 from tests.support.kafka.saved_states import DATA, MISSING_4, of, state
 
 ALL = {c.code for c in COMPONENT.checks} - {"KAFKA_SERVER_LOG"}
-"""Without the one that is left out, as nobody read a log."""
+"""The log check is excluded, because these states have no logs."""
 
 
 NODE4 = {"prod/kafka/node4"}
@@ -169,13 +169,15 @@ def test_a_state_is_the_same_after_saving_and_loading(name: str, tmp_path: Path)
 @pytest.mark.parametrize("name", EXPECTED)
 def test_a_check_names_all_readings_that_it_uses(name: str) -> None:
     """A live run reads what the checks that are on name, and no more; `servers` are there in any case."""
-    found = state(name)
+    cluster_state = state(name)
     for check in COMPONENT.checks:
         names = {*check.needs, *check.uses, "servers"}
         if "group_samples" in names:
             names.add("topics")  # Offsets cannot be read without them.
-        less = replace(found, **dict.fromkeys(STATE_FIELDS - names, None))
-        assert run_checks([check], less, component="kafka") == run_checks([check], found, component="kafka"), check.code
+        less = replace(cluster_state, **dict.fromkeys(STATE_FIELDS - names, None))
+        assert run_checks([check], less, component="kafka") == run_checks([check], cluster_state, component="kafka"), (
+            check.code
+        )
 
 
 def test_missing_replicas_blame_the_broker_that_they_share() -> None:
@@ -193,12 +195,12 @@ def test_a_replica_that_is_still_being_added_is_not_missing() -> None:
 
 
 def test_a_throttle_names_its_entity_key_and_value() -> None:
-    found = {f.object: f.detail for f in results("throttle_left")["KAFKA_THROTTLE_LEFT"].objects}
-    assert found["broker 3 (node3) leader.replication.throttled.rate"].startswith("is 1000000 B/s")
-    assert found["topic orders leader.replication.throttled.replicas"] == "is 0:1,0:2"
+    findings = {f.object: f.detail for f in results("throttle_left")["KAFKA_THROTTLE_LEFT"].objects}
+    assert findings["broker 3 (node3) leader.replication.throttled.rate"].startswith("is 1000000 B/s")
+    assert findings["topic orders leader.replication.throttled.replicas"] == "is 0:1,0:2"
 
 
-def test_a_stalled_reassignment_says_for_how_long_nothing_was_copied() -> None:
+def test_a_stalled_reassignment_reports_for_how_long_nothing_was_copied() -> None:
     (finding,) = results("reassignment_without_progress")["KAFKA_REASSIGNMENT_STUCK"].objects
     assert "nothing copied for 6 m 40 s" in finding.detail
 
@@ -210,13 +212,13 @@ def test_the_window_of_the_groups_is_reported() -> None:
 
 def test_the_inventory_moves_the_thresholds() -> None:
     def severity(code: str, limits: dict[str, tuple[float | None, float | None]], name: str) -> Severity:
-        found = run_checks(
+        findings = run_checks(
             [c for c in COMPONENT.checks if c.code == code],
             state(name),
             component="kafka",
             overrides={code: CheckOverride(limits=limits)},
         )
-        return found[0].severity
+        return findings[0].severity
 
     assert severity("KAFKA_DISK_USE", {"used": (99, 99)}, "disk_nearly_full") is Severity.OK
     assert severity("KAFKA_GROUP_STOPPED", {"floor": (1000, None)}, "group_stopped") is Severity.OK
@@ -237,7 +239,7 @@ def test_an_instance_serves_when_it_answers_and_is_unfenced(name: str, expected:
     assert COMPONENT.serving(state(name)) == {f"prod/kafka/node{n}": up for n, up in expected.items()}
 
 
-def test_an_unknown_key_is_an_error_that_says_where(tmp_path: Path) -> None:
+def test_an_unknown_key_is_an_error_that_reports_where(tmp_path: Path) -> None:
     data = json.loads((DATA / "healthy.json").read_text())
     data["topics"][0]["partitions"][0]["ledaer"] = 1
     (tmp_path / "s.json").write_text(json.dumps(data))
@@ -246,9 +248,9 @@ def test_an_unknown_key_is_an_error_that_says_where(tmp_path: Path) -> None:
 
 
 def test_a_broker_at_another_port_of_the_same_host_is_another_broker() -> None:
-    found = state("known_by_address")
-    assert found.brokers
-    moved = replace(found, brokers=(replace(found.brokers[0], port=19092), *found.brokers[1:]))
+    cluster_state = state("known_by_address")
+    assert cluster_state.brokers
+    moved = replace(cluster_state, brokers=(replace(cluster_state.brokers[0], port=19092), *cluster_state.brokers[1:]))
     result = checks_of(moved)
     assert [f.object for f in result["KAFKA_BROKER_MISSING"].objects] == ["prod/kafka/node1"]
     assert [f.object for f in result["KAFKA_BROKER_UNKNOWN"].objects] == ["broker 1"]
@@ -263,6 +265,6 @@ def test_unresponsive_leaders_are_looked_up_once_for_all_groups(monkeypatch: pyt
     looks = []
     walk = KafkaState.partitions
     monkeypatch.setattr(KafkaState, "partitions", lambda of: looks.append(1) or walk(of))
-    found = checks_of(replace(down, groups=groups, group_samples=samples))["KAFKA_GROUP_STALLED"].objects
-    assert {(f.object, f.blames) for f in found} == {(name, tuple(NODE4)) for name in names}
+    findings = checks_of(replace(down, groups=groups, group_samples=samples))["KAFKA_GROUP_STALLED"].objects
+    assert {(f.object, f.blames) for f in findings} == {(name, tuple(NODE4)) for name in names}
     assert len(looks) < len(names)

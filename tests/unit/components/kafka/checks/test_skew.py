@@ -50,7 +50,7 @@ def test_skew_does_not_depend_on_scale(values: dict[int, int], factor: int) -> N
 
 
 @given(counts)
-def test_the_sign_says_over_or_under(values: dict[int, int]) -> None:
+def test_the_sign_reports_over_or_under(values: dict[int, int]) -> None:
     mean = sum(values.values()) / len(values)
     for key, percent in deviation_percent(values).items():
         assert (percent > 0) <= (values[key] > mean)

@@ -27,9 +27,9 @@ def read(folder: Path, text: str, *, mode: int = 0o600) -> Security:
     file = folder / "client.properties"
     file.write_text(text)
     file.chmod(mode)
-    found = effective_security(Security(client_properties=str(file)))
-    assert "canary" not in repr(found)
-    return found
+    parsed = effective_security(Security(client_properties=str(file)))
+    assert "canary" not in repr(parsed)
+    return parsed
 
 
 def secret(ref: SecretRef | None) -> str:
@@ -37,7 +37,7 @@ def secret(ref: SecretRef | None) -> str:
     return reveal(ref)
 
 
-def test_the_inventory_shows_what_the_file_says_and_no_secret_of_it(tmp_path: Path) -> None:
+def test_the_inventory_shows_the_files_settings_and_no_secret_of_it(tmp_path: Path) -> None:
     properties = tmp_path / "client.properties"
     file = tmp_path / "inventory.yaml"
     kafka = {"hosts": "node1", "security": {"client_properties": str(properties)}}
@@ -55,13 +55,13 @@ def test_the_inventory_shows_what_the_file_says_and_no_secret_of_it(tmp_path: Pa
     login = f'{JAAS}.plain.PlainLoginModule required username="ops" password="canary";'
     properties.write_text(f"security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config={login}\n")
     properties.chmod(0o600)
-    found = security()
-    assert (found["protocol"], found["sasl"]["user"]) == ("SASL_SSL", "ops")
-    assert found["client_properties"] == str(properties)
+    parsed = security()
+    assert (parsed["protocol"], parsed["sasl"]["user"]) == ("SASL_SSL", "ops")
+    assert parsed["client_properties"] == str(properties)
 
 
 def test_a_password_over_tls_with_stores(tmp_path: Path) -> None:
-    found = read(
+    parsed = read(
         tmp_path,
         f"""# as kafka-topics.sh --command-config has it
 bootstrap.servers = broker1:9094
@@ -79,15 +79,15 @@ ssl.keystore.password= key-canary \t
 ssl.enabled.protocols=TLSv1.2,TLSv1.3
 """,
     )
-    assert (found.protocol, found.sasl.mechanism, found.sasl.user) == ("SASL_SSL", "SCRAM-SHA-512", "ops")
-    assert secret(found.sasl.password) == 'can\\ary"=1;'
-    assert (found.ca, found.cert, found.verify_name) == ("/etc/kafka/trust.jks", "/etc/kafka/key.p12", True)
-    assert (secret(found.ca_password), secret(found.key_password)) == ("trust-canary", "key-canary")
-    assert str(found.sasl.password) == f"sasl.jaas.config of {tmp_path}/client.properties"
+    assert (parsed.protocol, parsed.sasl.mechanism, parsed.sasl.user) == ("SASL_SSL", "SCRAM-SHA-512", "ops")
+    assert secret(parsed.sasl.password) == 'can\\ary"=1;'
+    assert (parsed.ca, parsed.cert, parsed.verify_name) == ("/etc/kafka/trust.jks", "/etc/kafka/key.p12", True)
+    assert (secret(parsed.ca_password), secret(parsed.key_password)) == ("trust-canary", "key-canary")
+    assert str(parsed.sasl.password) == f"sasl.jaas.config of {tmp_path}/client.properties"
 
 
 def test_the_keys_own_password_and_certificates_without_files(tmp_path: Path) -> None:
-    found = read(
+    parsed = read(
         tmp_path,
         """security.protocol=SSL
 ssl.truststore.type=PEM
@@ -101,12 +101,12 @@ ssl.key.password=key-canary
 ssl.endpoint.identification.algorithm=
 """,
     )
-    assert (found.ca or "").startswith("-----BEGIN CERTIFICATE-----")
-    assert "own" in (found.cert or "")
-    assert isinstance(found.key, SecretRef)
-    assert "canary" in secret(found.key)
-    assert secret(found.key_password) == "key-canary"
-    assert (found.verify, found.verify_name) == (True, False)
+    assert (parsed.ca or "").startswith("-----BEGIN CERTIFICATE-----")
+    assert "own" in (parsed.cert or "")
+    assert isinstance(parsed.key, SecretRef)
+    assert "canary" in secret(parsed.key)
+    assert secret(parsed.key_password) == "key-canary"
+    assert (parsed.verify, parsed.verify_name) == (True, False)
 
 
 LOGINS = {
@@ -189,16 +189,16 @@ def test_unsupported_properties_are_reported_without_secrets(text: str, why: str
 
 
 def test_a_password_that_others_may_read_is_refused_but_not_that_of_a_truststore(tmp_path: Path) -> None:
-    found = read(tmp_path, "security.protocol=SSL\nssl.truststore.password=a\nssl.keystore.password=b", mode=0o644)
-    assert found.ca_password is not None
-    assert reveal(found.ca_password, public=True) == "a"
+    parsed = read(tmp_path, "security.protocol=SSL\nssl.truststore.password=a\nssl.keystore.password=b", mode=0o644)
+    assert parsed.ca_password is not None
+    assert reveal(parsed.ca_password, public=True) == "a"
     with pytest.raises(ConfigError, match="open to others"):
-        secret(found.key_password)
+        secret(parsed.key_password)
 
 
 def test_broker_only_properties_are_ignored(tmp_path: Path) -> None:
-    found = read(tmp_path, "security.protocol=SSL\nssl.client.auth=required\nsasl.enabled.mechanisms=PLAIN")
-    assert found == Security(protocol="SSL")
+    parsed = read(tmp_path, "security.protocol=SSL\nssl.client.auth=required\nsasl.enabled.mechanisms=PLAIN")
+    assert parsed == Security(protocol="SSL")
 
 
 def test_a_certificate_in_the_file_is_not_the_name_of_the_login() -> None:

@@ -14,10 +14,10 @@ Entry = MetadataResponse.MetadataResponseTopic
 
 
 def orders(error_code: int = 0, leader: int = 1) -> Any:
-    one = Entry.MetadataResponsePartition(
+    entry = Entry.MetadataResponsePartition(
         error_code=error_code, partition_index=0, leader_id=leader, replica_nodes=[1, 2], isr_nodes=[1, 2]
     )
-    return Entry(name="orders", partitions=[one])
+    return Entry(name="orders", partitions=[entry])
 
 
 @pytest.mark.parametrize(("code", "error"), [(29, NotAuthorised), (5, OperationFailed), (-1, OperationFailed)])

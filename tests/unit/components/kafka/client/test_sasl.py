@@ -64,13 +64,15 @@ def endpoint(status: str, body: object, *, read: bool = True) -> Handler:
 )
 def test_token_errors_give_the_reason(client: Sasl, status: str, body: object, why: str) -> None:
     with serving(endpoint(status, body)) as port:
-        one = Sasl(user="bdops", password=client.password, token_url=f"http://127.0.0.1:{port}/t")
+        sasl = Sasl(user="bdops", password=client.password, token_url=f"http://127.0.0.1:{port}/t")
         with pytest.raises(NotAuthorised, match=why) as raised:
-            token(one, timeout_s=5)
+            token(sasl, timeout_s=5)
     assert "canary" not in str(raised.value) + str(raised.value.hint)
 
 
-def test_without_an_endpoint_or_a_secret_it_says_what_is_missing(client: Sasl, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_an_endpoint_or_a_secret_it_reports_what_is_missing(
+    client: Sasl, monkeypatch: pytest.MonkeyPatch
+) -> None:
     with pytest.raises(ConfigError, match=r"sasl\.token_url"):
         mechanism(client, "SASL_SSL", "kafka1", deadline=time.monotonic() + 5)
     with pytest.raises(ConfigError, match=r"no sasl\.password"):
@@ -88,8 +90,10 @@ def kafka(connection: socket) -> None:
         frame = stream.read(int.from_bytes(head))
         key, version, correlation = struct.unpack_from(">hhi", frame)
         known = [
-            ApiVersionsResponse.ApiVersion(api_key=one.API_KEY, min_version=0, max_version=one.max_version)
-            for one in (SaslHandshakeRequest, SaslAuthenticateRequest)
+            ApiVersionsResponse.ApiVersion(
+                api_key=request_type.API_KEY, min_version=0, max_version=request_type.max_version
+            )
+            for request_type in (SaslHandshakeRequest, SaslAuthenticateRequest)
         ]
         answer = {
             18: lambda known=known: ApiVersionsResponse(error_code=0, api_keys=known),
@@ -118,17 +122,17 @@ def test_a_login(client: Sasl) -> None:
 def test_connections_of_one_moment_share_a_token(client: Sasl) -> None:
     asked: list[bytes] = []
     with serving(tokens(asked, expires_in=300)) as port, ThreadPoolExecutor(8) as pool:
-        one = replace(client, token_url=f"http://127.0.0.1:{port}/t")
-        assert set(pool.map(lambda _: token(one, timeout_s=5), range(8))) == {"t1"}
-        assert token(replace(one, scope="other"), timeout_s=5) == "t2"
+        sasl = replace(client, token_url=f"http://127.0.0.1:{port}/t")
+        assert set(pool.map(lambda _: token(sasl, timeout_s=5), range(8))) == {"t1"}
+        assert token(replace(sasl, scope="other"), timeout_s=5) == "t2"
     assert len(asked) == 2
 
 
 def test_a_token_that_is_about_to_expire_is_not_used_again(client: Sasl) -> None:
     asked: list[bytes] = []
     with serving(tokens(asked, expires_in="0")) as port:
-        one = replace(client, token_url=f"http://127.0.0.1:{port}/t")
-        assert [token(one, timeout_s=5) for _ in range(2)] == ["t1", "t2"]
+        sasl = replace(client, token_url=f"http://127.0.0.1:{port}/t")
+        assert [token(sasl, timeout_s=5) for _ in range(2)] == ["t1", "t2"]
 
 
 def test_the_client_and_its_secret_are_encoded(client: Sasl, tmp_path: Path) -> None:
@@ -147,16 +151,16 @@ def test_an_endpoint_that_is_no_url_gets_no_secret(client: Sasl, url: str) -> No
         token(replace(client, token_url=url), timeout_s=1)
 
 
-def test_a_refusal_does_not_tell_what_the_url_has_of_secrets(client: Sasl) -> None:
+def test_a_refusal_does_not_reveal_secrets_in_the_url(client: Sasl) -> None:
     with serving(endpoint("401 Unauthorized", {})) as port:
-        one = replace(client, token_url=f"http://me:hush@127.0.0.1:{port}/t?key=hush")
+        sasl = replace(client, token_url=f"http://me:hush@127.0.0.1:{port}/t?key=hush")
         with pytest.raises(NotAuthorised) as raised:
-            token(one, timeout_s=5)
+            token(sasl, timeout_s=5)
     assert "hush" not in str(raised.value.where)
 
 
 def test_a_ticket_that_a_server_does_not_take_has_one_hint_everywhere() -> None:
-    """Kafka says `invalid credentials`, and ZooKeeper nothing: a clock or a keytab is wrong, and it is the server's."""
+    """Kafka's `invalid credentials` and ZooKeeper's silence both mean a wrong clock or keytab on the server."""
     by_kafka = connection.authentication_error(Sasl(mechanism="GSSAPI"), "invalid credentials", "node1:9092")
     by_zk = login.refusal(ZkSasl(), 1, "prod/zk/node1")
     for error in (by_kafka, by_zk):
@@ -171,8 +175,8 @@ def test_aws_without_a_login_is_reported(no_aws: None) -> None:
 @pytest.mark.parametrize("listens", [True, False])
 def test_without_tokens_it_is_not_known_whether_a_server_is_down(client: Sasl, listens: bool) -> None:
     with serving(silent) as tokens_port, serving(kafka) as port:
-        one = replace(client, token_url=f"http://127.0.0.1:{tokens_port if listens else 1}/t")
-        settings = Settings(port=port, security=Security(protocol="SASL_PLAINTEXT", sasl=one))
+        sasl = replace(client, token_url=f"http://127.0.0.1:{tokens_port if listens else 1}/t")
+        settings = Settings(port=port, security=Security(protocol="SASL_PLAINTEXT", sasl=sasl))
         host = Host(name="kafka1", address="127.0.0.1")
         of = {"cluster": "c", "component": "kafka", "settings": settings}
         instance = Instance(host=host, roles=frozenset({"broker"}), **of)  # type: ignore[arg-type]

@@ -25,6 +25,6 @@ def test_a_controller_that_is_no_known_broker_is_in_doubt(
     queries.broker_configs.return_value = {discovery.BOOTSTRAP: controller}
     monkeypatch.setattr(discovery, "connect_instance", lambda *_: connection)
     monkeypatch.setattr(discovery, "queries", queries)
-    found = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
-    assert len(found.servers) == 1 + doubtful
-    assert (discovery.BOOTSTRAP_NOTE in found.notes) == doubtful
+    result = discovery.discover(seed_instance(SeedAddress.of("kafka", "b1"), {}), 5)
+    assert len(result.servers) == 1 + doubtful
+    assert (discovery.BOOTSTRAP_NOTE in result.notes) == doubtful

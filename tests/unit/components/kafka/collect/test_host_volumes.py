@@ -30,7 +30,9 @@ def test_a_host_that_is_reached_through_another_one_of_the_inventory(monkeypatch
     monkeypatch.setattr(host_volumes, "SshPool", Pool)
     monkeypatch.setattr(host_volumes, "read_filesystems", read)
     broker = Instance(cluster="c", component="kafka", host=hosts["a"], roles=frozenset({"broker"}), settings=None)
-    told = LogDir(broker=1, path="/told", total_bytes=9, usable_bytes=9)
-    found = host_volumes.with_sizes([LogDir(broker=1, path="/d"), told], {1: broker}, hosts=hosts.values(), timeout_s=5)
-    assert [(d.total_bytes, d.usable_bytes) for d in found] == [(100, 40), (9, 9)]
+    reported = LogDir(broker=1, path="/told", total_bytes=9, usable_bytes=9)
+    result = host_volumes.with_sizes(
+        [LogDir(broker=1, path="/d"), reported], {1: broker}, hosts=hosts.values(), timeout_s=5
+    )
+    assert [(d.total_bytes, d.usable_bytes) for d in result] == [(100, 40), (9, 9)]
     assert known == ["a", "gate"]

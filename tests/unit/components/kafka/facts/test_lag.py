@@ -124,10 +124,10 @@ def test_a_group_has_the_condition_of_its_worst_partition() -> None:
         )
         for s in (0, 60, 120)
     ]
-    (judged,) = evaluate_groups([Group(name="g", state="Stable")], samples, RULES)
-    assert judged.condition is STALLED
-    assert [p.partition for p in judged.partitions] == ["a-0", "a-1", "a-2"]
-    assert judged.lag == 620 + 50
+    (lag,) = evaluate_groups([Group(name="g", state="Stable")], samples, RULES)
+    assert lag.condition is STALLED
+    assert [p.partition for p in lag.partitions] == ["a-0", "a-1", "a-2"]
+    assert lag.lag == 620 + 50
 
 
 def test_a_partition_missing_from_the_newest_sample_is_dropped() -> None:
@@ -135,11 +135,11 @@ def test_a_partition_missing_from_the_newest_sample_is_dropped() -> None:
         GroupSample(at=T0, offsets={"g": {"old-0": (0, 500)}}),
         GroupSample(at=T0 + timedelta(seconds=60), offsets={"g": {"new-0": (5, 5)}}),
     ]
-    (judged,) = evaluate_groups([Group(name="g", state="Empty")], samples, RULES)
-    assert [p.partition for p in judged.partitions] == ["new-0"]
-    assert judged.condition is OK
+    (lag,) = evaluate_groups([Group(name="g", state="Empty")], samples, RULES)
+    assert [p.partition for p in lag.partitions] == ["new-0"]
+    assert lag.condition is OK
 
 
 def test_a_group_without_offsets_is_healthy() -> None:
-    (judged,) = evaluate_groups([Group(name="g", state="Empty")], [], RULES)
-    assert (judged.condition, judged.lag) == (OK, 0)
+    (lag,) = evaluate_groups([Group(name="g", state="Empty")], [], RULES)
+    assert (lag.condition, lag.lag) == (OK, 0)

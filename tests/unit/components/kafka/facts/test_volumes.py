@@ -16,7 +16,7 @@ T = 1_000_000
 @pytest.mark.parametrize(
     ("figures", "disks"),
     [
-        # Alike and empty: nothing tells, and they are taken for disks of their own.
+        # Empty directories of equal size cannot be distinguished, so they count as separate disks.
         ([(4 * T, 4 * T, 0)] * 4, 4),
         # One busy volume, read twice: it cannot be that each of two disks lost what the other one holds.
         ([(4 * T, 2 * T, 900_000), (4 * T, 2 * T - 17, 1_050_000)], 1),
@@ -38,14 +38,14 @@ def test_a_volume_has_the_size_of_one_of_its_directories_and_what_is_guessed_is_
     def dirs(broker: int, *free: int) -> list[LogDir]:
         return [LogDir(broker=broker, path=f"/{n}", total_bytes=100, usable_bytes=f) for n, f in enumerate(free)]
 
-    found = volumes([*dirs(1, 40, 40), *dirs(2, 90, 90)], [{"t-0": 20}, {"t-1": 30}, {}, {}], ())
-    assert [(v.broker, v.dirs, v.total_bytes, v.usable_bytes, v.guessed) for v in found] == [
+    disks = volumes([*dirs(1, 40, 40), *dirs(2, 90, 90)], [{"t-0": 20}, {"t-1": 30}, {}, {}], ())
+    assert [(v.broker, v.dirs, v.total_bytes, v.usable_bytes, v.guessed) for v in disks] == [
         (1, (0, 1), 100, 40, False),
         (2, (2,), 100, 90, True),
         (2, (3,), 100, 90, True),
     ]
-    assert found[0].room_bytes(0.85) == 25
-    assert found[0].room_bytes(0.5) == 0
+    assert disks[0].room_bytes(0.85) == 25
+    assert disks[0].room_bytes(0.5) == 0
 
 
 def test_what_is_offline_is_no_disk_and_one_size_that_is_unknown_leaves_the_broker_unknown() -> None:
@@ -81,10 +81,10 @@ def test_copies_under_way_take_the_size_that_they_will_have() -> None:
 
 def test_a_copy_that_has_not_begun_goes_where_kafka_puts_it() -> None:
     dirs = [LogDir(broker=1, path=f"/{n}", total_bytes=100 + n, usable_bytes=50) for n in range(2)]
-    found = volumes(
+    disks = volumes(
         dirs, [{"a-0": 1, "a-1": 1}, {"b-0": 40}], [PendingReplica(partition="c-0", broker=1, size_bytes=30)]
     )
-    assert [v.usable_bytes for v in found] == [50, 20]
+    assert [v.usable_bytes for v in disks] == [50, 20]
 
 
 def test_replicas_go_where_the_most_room_is_left() -> None:

@@ -24,7 +24,7 @@ FIVE = cluster(5).brokers
 MOVING = Reassignment(partition="orders-0", adding=(4,), removing=(1,))
 
 
-def told(state: KafkaState, *numbers: int, accepted: tuple[str, ...] = ()) -> dict[str, Permission]:
+def permissions(state: KafkaState, *numbers: int, accepted: tuple[str, ...] = ()) -> dict[str, Permission]:
     """The rules that speak against stopping these together."""
     answer = evaluate(gate_facts(state), {name(n) for n in numbers}, accepted)
     return {r.rule: r.verdict for r in answer.reasons}
@@ -178,7 +178,7 @@ CASES: list[tuple[str, KafkaState, tuple[int, ...], dict[str, Permission]]] = [
 def test_each_state_triggers_its_rules(
     state: KafkaState, stopped: tuple[int, ...], expected: dict[str, Permission]
 ) -> None:
-    assert told(state, *stopped) == expected
+    assert permissions(state, *stopped) == expected
 
 
 def test_every_rule_has_a_state() -> None:
@@ -192,8 +192,8 @@ def test_an_instance_without_a_number_is_unknown() -> None:
     unnumbered = tuple(
         type(s)(name=s.name, host=s.host, roles=s.roles) if s.name == name(4) else s for s in state.expected
     )
-    found = told(cluster(4, ORDERS, expected=unnumbered), 4)
-    assert found["KAFKA_IDENTITY"] is UNKNOWN
+    result = permissions(cluster(4, ORDERS, expected=unnumbered), 4)
+    assert result["KAFKA_IDENTITY"] is UNKNOWN
 
 
 def test_all_objects_are_named() -> None:
@@ -204,12 +204,12 @@ def test_all_objects_are_named() -> None:
 
 def test_a_risk_is_accepted_rule_by_rule() -> None:
     state = cluster(4, topic("orders", (1, 4)), topic("tmp", (4,)), minimum={"orders": 2, "tmp": 1})
-    assert set(told(state, 4)) == {"KAFKA_REPLICAS_AT_MIN", "KAFKA_SINGLE_REPLICA"}
-    assert set(told(state, 4, accepted=("KAFKA_SINGLE_REPLICA",))) == {"KAFKA_REPLICAS_AT_MIN"}
-    assert told(state, 4, accepted=("KAFKA_SINGLE_REPLICA", "KAFKA_REPLICAS_AT_MIN")) == {}
+    assert set(permissions(state, 4)) == {"KAFKA_REPLICAS_AT_MIN", "KAFKA_SINGLE_REPLICA"}
+    assert set(permissions(state, 4, accepted=("KAFKA_SINGLE_REPLICA",))) == {"KAFKA_REPLICAS_AT_MIN"}
+    assert permissions(state, 4, accepted=("KAFKA_SINGLE_REPLICA", "KAFKA_REPLICAS_AT_MIN")) == {}
     # Writes may go, reads may not.
     both = cluster(4, topic("orders", (2, 4)), **APART)
-    assert told(both, 2, 4, accepted=("KAFKA_REPLICAS_AT_MIN",)) == {"KAFKA_LAST_IN_SYNC": REFUSE}
+    assert permissions(both, 2, 4, accepted=("KAFKA_REPLICAS_AT_MIN",)) == {"KAFKA_LAST_IN_SYNC": REFUSE}
 
 
 def test_the_largest_safe_set_of_racks_is_a_rack() -> None:
@@ -219,10 +219,10 @@ def test_the_largest_safe_set_of_racks_is_a_rack() -> None:
     partitions = [[by_rack[(k + i) % 3][(k * 7 + i) % 4] for i in range(3)] for k in range(120)]
     state = cluster(12, topic("orders", *partitions), racks=racks, controllers=(21, 22, 23), apart=True, leader=21)
     facts = gate_facts(state)
-    found = largest_safe_set([name(n) for n in racks], facts)
-    assert found.proved
-    assert len({racks[int(n.removeprefix("prod/kafka/node"))] for n in found.names}) == 1
-    assert len(found.names) == 4
+    result = largest_safe_set([name(n) for n in racks], facts)
+    assert result.proved
+    assert len({racks[int(n.removeprefix("prod/kafka/node"))] for n in result.names}) == 1
+    assert len(result.names) == 4
 
 
 # -- random states against a model ---------------------------------------------------------------------------
@@ -266,16 +266,16 @@ def serves(state: KafkaState, number: int, silent_serve: bool) -> bool:
 
 def harmed(state: KafkaState, gone: set[int], *, silent_serve: bool) -> list[str]:
     """Partitions from which something is taken and that are under their minimum (or leaderless) then."""
-    found = []
+    result = []
     for t in state.topics or ():
         minimum = int((state.topic_configs or {})[t.name]["min.insync.replicas"])
         for p in t.partitions:
-            # A candidate may serve whatever it tells us.
+            # A candidate may be serving, whatever it reports.
             before = {b for b in p.isr if serves(state, b, silent_serve or b in gone)}
             after = before - gone
             if before != after and len(after) < minimum:
-                found.append(f"{t.name}-{p.id}")
-    return found
+                result.append(f"{t.name}-{p.id}")
+    return result
 
 
 def quorum_lost(state: KafkaState, gone: set[int]) -> bool:

@@ -38,10 +38,10 @@ def dead_broker_state(*more: Any, minimum: Any = 2, **fields: Any) -> KafkaState
 
 @pytest.mark.parametrize("gone", [{}, {"fenced": (), "unregistered": (DEAD,)}])
 def test_no_throttle_is_set_on_a_dead_broker(gone: dict[str, Any]) -> None:
-    found = {
+    result = {
         s.object for s in throttle.settings(dead_broker_state(**gone), [FIRST, LATER], 10) if s.key in throttle.RATES
     }
-    assert found == {"broker 1", "broker 2", "broker 3"}
+    assert result == {"broker 1", "broker 2", "broker 3"}
 
 
 def test_its_under_replicated_partitions_do_not_block_a_batch() -> None:
@@ -61,10 +61,10 @@ def test_partitions_below_min_isr_may_move_if_that_repairs_them() -> None:
 
 
 def test_another_broker_that_is_down_still_blocks_the_moves() -> None:
-    found = obstacles(
+    blockers = obstacles(
         dead_broker_state(fenced=(3, DEAD), refused=(3, DEAD)), [FIRST], watermark=0.85, job=[FIRST, LATER]
     )
-    assert "KAFKA_MOVE_BROKER" in {r.rule for r in found}
+    assert "KAFKA_MOVE_BROKER" in {r.rule for r in blockers}
     away = dead_broker_state(topic("audit", ((1, 2), (1,))), fenced=(2, DEAD))
     assert "audit-0" in {o for r in obstacles(away, [LATER], watermark=0.85, job=[LATER]) for o in r.objects}
 
@@ -81,8 +81,8 @@ def test_a_dead_broker_is_empty_when_no_partition_lists_it() -> None:
 
 def test_its_service_is_stopped_only_if_its_host_responds() -> None:
     def target(state: KafkaState, broker: str, why: str | None) -> tuple[str | None, tuple[str, ...]]:
-        found = decommission_target(KafkaView(state), broker, rank=1, why_no_service=lambda name: why)
-        return found.instance, found.acts
+        view = decommission_target(KafkaView(state), broker, rank=1, why_no_service=lambda name: why)
+        return view.instance, view.acts
 
     assert target(dead_broker_state(), "node4", None) == (name(DEAD), ("empty", "stop", "unregister"))
     assert target(dead_broker_state(), "node4", "no route to host") == (None, ("empty", "unregister"))

@@ -77,14 +77,14 @@ def test_the_gate_of_an_election(election: Election, view: KafkaView, rule: str 
 
 def test_nothing_is_aborted_while_a_coordinator_does_not_answer() -> None:
     now = datetime.now(UTC)
-    found = [OpenTransaction(partition="t-0", producer=7, start=5, since=now - timedelta(1), held=9, hanging=True)]
+    result = [OpenTransaction(partition="t-0", producer=7, start=5, since=now - timedelta(1), held=9, hanging=True)]
     abort = Abort(partition="t-0", producer=7, start=5)
-    assert list(abort_obstacles(abort, found, "", now)) == []
+    assert list(abort_obstacles(abort, result, "", now)) == []
     assert [r.acceptable for r in abort_obstacles(abort, [], "broker 2: no answer", now)] == [False]
     assert transactions_report([], 1, "broker 2: no answer", now).status == "unknown"
     with pytest.raises(StateUnknown):
         abort_targets(["t-0"], None, [], "broker 2: no answer")
-    assert replace(abort, start=2).among(found) is None, "a later transaction of the producer is another one"
+    assert replace(abort, start=2).among(result) is None, "a later transaction of the producer is another one"
 
 
 def test_offsets_that_have_moved_since_the_plan_are_not_deleted() -> None:
@@ -135,12 +135,12 @@ def test_a_partition_that_was_led_again_and_lost_again_is_planned_again(
 
     then = at((4, 2, 3), 5)
     target = plan.stale_target(then, "t-0", plan.offline_partitions(then, ["t-0"])["t-0"], RemainingRecords(), 3)
-    found = plan.election_obstacles(step_arguments(target, Election), at(replicas, epoch))
-    assert [r.rule for r in found] == ["KAFKA_ELECTION_EPOCH"] * refused
+    blockers = plan.election_obstacles(step_arguments(target, Election), at(replicas, epoch))
+    assert [r.rule for r in blockers] == ["KAFKA_ELECTION_EPOCH"] * refused
 
 
 @pytest.mark.parametrize(("leader", "epoch", "kept"), [(-1, 4, 4), (-1, -1, None), (1, 4, None)])
 def test_the_epoch_is_kept_of_a_partition_without_a_leader(leader: int, epoch: int, kept: int | None) -> None:
     entry = MetadataResponse.MetadataResponseTopic.MetadataResponsePartition
-    told = entry(partition_index=0, leader_id=leader, leader_epoch=epoch, replica_nodes=[1], isr_nodes=[1])
-    assert parse_partition(told).lost_in_epoch == kept
+    reported = entry(partition_index=0, leader_id=leader, leader_epoch=epoch, replica_nodes=[1], isr_nodes=[1])
+    assert parse_partition(reported).lost_in_epoch == kept

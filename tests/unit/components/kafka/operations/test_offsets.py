@@ -70,7 +70,7 @@ def test_topics_and_partitions_may_be_named_that_the_group_has_not_read() -> Non
 
 
 @pytest.mark.parametrize(
-    ("to", "topic", "told"),
+    ("to", "topic", "expected"),
     [
         ("earliest", "order", "Did you mean orders"),
         ("earliest", "orders:3", "only 0 to 2"),
@@ -81,10 +81,10 @@ def test_topics_and_partitions_may_be_named_that_the_group_has_not_read() -> Non
         ("2027-12-24T08:00", "orders", "in the future"),
     ],
 )
-def test_an_invalid_position_is_explained(to: str, topic: str, told: str) -> None:
-    with pytest.raises(UsageError) as found:
+def test_an_invalid_position_is_explained(to: str, topic: str, expected: str) -> None:
+    with pytest.raises(UsageError) as error:
         planned(to, topic)
-    assert told in f"{found.value.message} {found.value.hint}"
+    assert expected in f"{error.value.message} {error.value.hint}"
 
 
 def test_a_group_with_members_is_refused_and_one_without_offsets_is_no_group_to_reset() -> None:
@@ -107,7 +107,7 @@ def test_the_plan_counts_what_is_read_again_and_skipped_and_can_be_undone() -> N
 
 
 def test_a_job_of_yesterday_sets_no_offset_whose_record_is_deleted_by_now() -> None:
-    """A consumer would begin where its auto.offset.reset says: mostly at the end, past all records."""
+    """A consumer would fall back to auto.offset.reset, which usually skips all records."""
     old = {"orders-0": 5, "orders-1": 70, "orders-2": 500, "orders-3": 1, "gone-0": 3}
     assert clamp_to_logs(old, NOW.topics, NOW.starts, NOW.ends) == {"orders-0": 10, "orders-1": 70, "orders-2": 100}
     with pytest.raises(StateUnknown, match="orders-1"):
@@ -146,11 +146,13 @@ def test_an_undo_leaves_alone_what_is_there_already() -> None:
 
 
 @pytest.mark.parametrize(
-    ("then", "id", "offset", "is_anew"),
+    ("then", "id", "offset", "is_recreated"),
     [("a", "b", 5, True), ("a", "a", 500, False), ("", "b", 5, False), ("a", "", 5, False), ("", "", 500, True)],
 )
-def test_an_undo_leaves_out_only_a_topic_that_was_recreated(then: str, id: str, offset: int, is_anew: bool) -> None:
+def test_an_undo_leaves_out_only_a_topic_that_was_recreated(
+    then: str, id: str, offset: int, is_recreated: bool
+) -> None:
     logs: Any = {"starts": {"t-0": 0, "u-0": 0}, "ends": {"t-0": 9, "u-0": 9}}
     now = GroupOffsets(group=None, committed={}, topics={"t": 1, "u": 1}, topic_ids={"t": id}, **logs)
-    found = undo_targets("billing", {"t-0": offset, "u-0": 9}, {"t": then}, now)
-    assert {one.name: bool(one.acts) for one in found} == {"t": not is_anew, "u": True}
+    planned_targets = undo_targets("billing", {"t-0": offset, "u-0": 9}, {"t": then}, now)
+    assert {target.name: bool(target.acts) for target in planned_targets} == {"t": not is_recreated, "u": True}

@@ -38,8 +38,8 @@ from tests.support.kafka.steps import step_of
 BROKERS = range(1, 7)
 replica_sets = st.lists(st.sampled_from(BROKERS), min_size=1, max_size=4, unique=True).map(tuple)
 moves = st.lists(st.tuples(replica_sets, replica_sets, st.integers(0, 10**12)), max_size=40).map(
-    lambda found: [
-        PartitionMove(partition=f"t-{n}", old=old, new=new, size_bytes=size) for n, (old, new, size) in enumerate(found)
+    lambda drawn: [
+        PartitionMove(partition=f"t-{n}", old=old, new=new, size_bytes=size) for n, (old, new, size) in enumerate(drawn)
     ]
 )
 
@@ -71,13 +71,15 @@ def at(replicas: tuple[int, ...], isr: tuple[int, ...] | None = None) -> tuple[T
 
 
 @given(moves, st.integers(1, 10**12), st.integers(1, 10))
-def test_batches_hold_every_move_once_within_their_limits(found: list[PartitionMove], size: int, count: int) -> None:
-    cut = batches(found, max_bytes=size, max_moves=count)
-    assert sorted(m.partition for b in cut for m in b) == sorted(m.partition for m in found)
+def test_batches_hold_every_move_once_within_their_limits(result: list[PartitionMove], size: int, count: int) -> None:
+    cut = batches(result, max_bytes=size, max_moves=count)
+    assert sorted(m.partition for b in cut for m in b) == sorted(m.partition for m in result)
     for batch in cut:
         assert len(batch) <= count
         assert len(batch) == 1 or sum(m.copied_bytes for m in batch) <= size
-    assert cut == batches(list(reversed(found)), max_bytes=size, max_moves=count), "the order of the input is no matter"
+    assert cut == batches(list(reversed(result)), max_bytes=size, max_moves=count), (
+        "the order of the input is no matter"
+    )
 
 
 @pytest.mark.parametrize(
@@ -97,13 +99,13 @@ def test_move_progress_is_derived_from_the_replicas(
     replicas: tuple[int, ...], flying: tuple[tuple[int, ...], tuple[int, ...]] | None, phase: str
 ) -> None:
     inflight = (Reassignment(partition="t-0", adding=flying[0], removing=flying[1]),) if flying else ()
-    (found,) = move_statuses(state(topics=at(replicas), reassignments=inflight), [MOVE])
-    assert found.phase == phase
+    (status,) = move_statuses(state(topics=at(replicas), reassignments=inflight), [MOVE])
+    assert status.phase == phase
 
 
 def test_a_deleted_partition_is_gone_and_holds_nothing_up() -> None:
-    (found,) = move_statuses(state(topics=()), [MOVE])
-    assert found.phase == "gone"
+    (status,) = move_statuses(state(topics=()), [MOVE])
+    assert status.phase == "gone"
     assert batch_progress(
         state(topics=()), step_arguments(step_of(move_targets("prod", [MOVE], MoveLimits())[0]), Batch)
     ).done
@@ -114,11 +116,11 @@ def test_one_at_a_time_every_step_exchanges_one_replica_and_it_ends(old: tuple[i
     move = PartitionMove(partition="t-0", old=old, new=new, size_bytes=1)
     now = old
     for _ in range(10):
-        (found,) = move_statuses(state(topics=at(now)), [move])
-        if found.phase == "done":
+        (status,) = move_statuses(state(topics=at(now)), [move])
+        if status.phase == "done":
             break
-        assert found.phase == "waiting"
-        then = next_replicas(found, one_at_a_time=True)
+        assert status.phase == "waiting"
+        then = next_replicas(status, one_at_a_time=True)
         assert len(set(then)) == len(then)
         assert len(set(then) - set(now)) <= 1
         assert len(set(now) - set(then)) <= 1
@@ -127,15 +129,15 @@ def test_one_at_a_time_every_step_exchanges_one_replica_and_it_ends(old: tuple[i
 
 
 @given(moves, st.integers(1, 5))
-def test_no_broker_takes_or_gives_more_than_its_slots(found: list[PartitionMove], slots: int) -> None:
-    partitions = tuple(Partition(id=n, leader=m.old[0], replicas=m.old, isr=m.old) for n, m in enumerate(found))
-    ready = startable(move_statuses(state(topics=(Topic(name="t", partitions=partitions),)), found), slots=slots)
+def test_no_broker_takes_or_gives_more_than_its_slots(result: list[PartitionMove], slots: int) -> None:
+    partitions = tuple(Partition(id=n, leader=m.old[0], replicas=m.old, isr=m.old) for n, m in enumerate(result))
+    ready = startable(move_statuses(state(topics=(Topic(name="t", partitions=partitions),)), result), slots=slots)
     taking = Counter(b for s in ready for b in s.move.added)
     assert max(taking.values(), default=0) <= slots
     giving = Counter(s.leader for s in ready for _ in s.move.added)
     alone = Counter(s.leader for s in ready if s.move.added)
     assert all(count <= slots or alone[broker] == 1 for broker, count in giving.items())
-    assert ready or all(m.old == m.new for m in found), "something always begins"
+    assert ready or all(m.old == m.new for m in result), "something always begins"
 
 
 entries = st.sets(st.tuples(st.integers(0, 20), st.integers(1, 9)).map(lambda e: f"{e[0]}:{e[1]}"), max_size=8)
@@ -159,8 +161,8 @@ def test_everything_throttled_stays_so() -> None:
 
 
 def test_a_star_stays_and_a_default_rate_is_overridden() -> None:
-    found = throttle.settings(state(), [MOVE], 10)
-    assert {(s.object, s.key.split(".")[0], s.previous, s.value) for s in found} == {
+    result = throttle.settings(state(), [MOVE], 10)
+    assert {(s.object, s.key.split(".")[0], s.previous, s.value) for s in result} == {
         ("topic t", "leader", None, "0:1,0:2,0:3"),
         ("topic t", "follower", None, "0:4"),
         ("broker 1", "leader", None, "10"),
@@ -201,11 +203,11 @@ def test_the_rate_grows_by_steps_and_is_halved_on_overload() -> None:
 def test_replication_delay_is_sampled_evenly_on_replicated_partitions() -> None:
     many = tuple(Partition(id=n, leader=1 + n % 3, replicas=(1, 2, 3), isr=(1, 2, 3)) for n in range(900))
     alone = Partition(id=900, leader=1, replicas=(1, 2, 3), isr=(1,))
-    found = sample_partitions(state(topics=(Topic(name="t", partitions=(*many, alone)),)), [1, 2, 1, 4])
-    assert set(found) == {1, 2}
-    assert all(len(set(names)) == 100 for names in found.values())
-    assert "t-900" not in found[1]
-    assert {int(n[2:]) // 300 for n in found[2]} == {0, 1, 2}
+    result = sample_partitions(state(topics=(Topic(name="t", partitions=(*many, alone)),)), [1, 2, 1, 4])
+    assert set(result) == {1, 2}
+    assert all(len(set(names)) == 100 for names in result.values())
+    assert "t-900" not in result[1]
+    assert {int(n[2:]) // 300 for n in result[2]} == {0, 1, 2}
 
 
 FULL = tuple(LogDir(broker=n, path="/d", total_bytes=1000, usable_bytes=200, replicas={}) for n in (1, 2, 3, 4))
@@ -244,8 +246,8 @@ BEGUN = tuple(LogDir(broker=n, path="/d", total_bytes=1000, usable_bytes=200, re
 def test_the_gate_names_each_obstacle(
     changes: dict[str, Any], rule: str | None, verdict: str | None, object: str | None
 ) -> None:
-    found = obstacles(state(**changes), [MOVE], watermark=0.85)
-    assert [(r.rule, r.verdict.value, r.objects[0]) for r in found] == ([(rule, verdict, object)] if rule else [])
+    blockers = obstacles(state(**changes), [MOVE], watermark=0.85)
+    assert [(r.rule, r.verdict.value, r.objects[0]) for r in blockers] == ([(rule, verdict, object)] if rule else [])
 
 
 def test_every_rule_of_the_gate_is_documented() -> None:
@@ -301,11 +303,11 @@ def test_directory_move_progress_is_derived_from_their_replicas(
 ) -> None:
     move = DirMove(partition="t-0", broker=1, source="/a", target="/b", size_bytes=1)
     (target,) = dir_targets("prod", [move], throttle="1MB/s", slots=1)
-    found = state(log_dirs=directories(current, future))
+    cluster_state = state(log_dirs=directories(current, future))
     batch = step_arguments(step_of(target), DirBatch)
-    assert dir_phases(found, batch) == {"t-0": phase}
-    assert dir_progress(found, batch).done == (phase in ("done", "gone"))
-    back = undo_dir_moves(found, [step_of(target)])
+    assert dir_phases(cluster_state, batch) == {"t-0": phase}
+    assert dir_progress(cluster_state, batch).done == (phase in ("done", "gone"))
+    back = undo_dir_moves(cluster_state, [step_of(target)])
     assert [t.args["dirs"] for t in back] == (
         [{"t-0": {"source": "/b", "target": "/a", "bytes": 1}}] if phase == "done" else []
     )
@@ -343,8 +345,8 @@ def test_saved_moves_are_compared_with_the_cluster(changes: dict[str, Any], expe
 def test_saved_moves_between_directories_are_compared_with_the_cluster() -> None:
     def outdated(source: str, target: str) -> list[str]:
         move = DirMove(partition="t-0", broker=1, source=source, target=target, size_bytes=100)
-        (one,) = dir_targets("prod", [move], throttle="none", slots=1)
-        return list(outdated_dirs(state(log_dirs=sized(100)), step_arguments(one, DirBatch)))
+        (item,) = dir_targets("prod", [move], throttle="none", slots=1)
+        return list(outdated_dirs(state(log_dirs=sized(100)), step_arguments(item, DirBatch)))
 
     assert outdated("/d", "/e") == []
     assert outdated("/e", "/d") == ["t-0 is no longer in /e of broker 1"]
@@ -362,7 +364,7 @@ def test_saved_moves_between_directories_are_compared_with_the_cluster() -> None
 def test_an_undo_drops_no_replica_that_is_needed(old: tuple[int, ...], new: tuple[int, ...], why: str | None) -> None:
     steps = [step_of(t) for t in move_targets("prod", [replace(MOVE, old=old, new=new)], MoveLimits())]
     back = undo_moves(state(topics=at((3, 2, 1)), servers=(Server(name="node1", release="3.6"),)), steps)
-    assert any(one.acts for one in back) == (why is None)
+    assert any(target.acts for target in back) == (why is None)
     assert (why or "") in str(back[-1].note)
 
 

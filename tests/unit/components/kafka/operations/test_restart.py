@@ -25,12 +25,12 @@ def of(size: int = 4, *topics: Topic, **fields: Any) -> KafkaView:
     return KafkaView(cluster(size, *topics, **{"volumes": DISKS, **fields}))
 
 
-def targets(found: KafkaView, verb: str = "restart") -> list[Target]:
-    return list(restart.targets(found, list(found.servers), verb))
+def targets(view: KafkaView, verb: str = "restart") -> list[Target]:
+    return list(restart.targets(view, list(view.servers), verb))
 
 
-def hosts(found: list[Target]) -> list[int]:
-    return [int(t.name.removeprefix(name(0)[:-1])) for t in found]
+def hosts(planned_targets: list[Target]) -> list[int]:
+    return [int(t.name.removeprefix(name(0)[:-1])) for t in planned_targets]
 
 
 # -- order ---------------------------------------------------------------------------------------------------
@@ -42,29 +42,29 @@ def test_the_active_controller_goes_last_and_what_is_down_first() -> None:
 
 
 def test_only_servers_with_a_vote_are_asked_whether_they_lead() -> None:
-    found = {t.name: t for t in targets(of(4, ORDERS))}
-    assert [found[name(n)].leader_last for n in (1, 2, 3, 4)] == [True, True, True, False]
+    planned_targets = {t.name: t for t in targets(of(4, ORDERS))}
+    assert [planned_targets[name(n)].leader_last for n in (1, 2, 3, 4)] == [True, True, True, False]
     assert restart.leads(of(4, leader=2), name(2)) is True
     assert restart.leads(of(4, leader=None), name(2)) is None
     assert restart.leads(of(4, leader=None), name(4)) is False
 
 
 def test_a_controller_of_its_own_has_no_leaderships_to_move() -> None:
-    found = {t.name: t.acts for t in targets(of(4, ORDERS, **APART))}
-    assert found[name(4)] == ("move-leaders", "restart", "elect-preferred")
-    assert found[name(11)] == ("restart",)
+    planned_targets = {t.name: t.acts for t in targets(of(4, ORDERS, **APART))}
+    assert planned_targets[name(4)] == ("move-leaders", "restart", "elect-preferred")
+    assert planned_targets[name(11)] == ("restart",)
 
 
 def test_a_stop_moves_leaders_away_and_a_start_lets_them_come_back() -> None:
     assert targets(of(), "stop")[0].acts == ("move-leaders", "stop")
     assert targets(of(), "start")[0].acts == ("start", "elect-preferred")
-    found = restart.targets(of(), ALL, "restart", move_leaders=False)
-    assert found[0].acts == ("restart", "elect-preferred")
+    planned_targets = restart.targets(of(), ALL, "restart", move_leaders=False)
+    assert planned_targets[0].acts == ("restart", "elect-preferred")
 
 
 def test_the_plan_quantifies_the_effect_on_clients() -> None:
-    found = restart.consequences(of(4, ORDERS, topic("tmp", (4,)), minimum={"orders": 3, "tmp": 1}), ALL, "restart")
-    text = "; ".join(found)
+    result = restart.consequences(of(4, ORDERS, topic("tmp", (4,)), minimum={"orders": 3, "tmp": 1}), ALL, "restart")
+    text = "; ".join(result)
     assert "leadership of 5 partitions moves" in text
     assert "active controller, node1, goes last" in text
     assert "1 partition with one replica" in text
@@ -133,9 +133,9 @@ def test_moved_leaderships_leave_the_same_replicas_in_order_behind_one_that_can_
         for n in range(5)
         for replicas in [data.draw(st.permutations(range(1, 6)))[:3]]
     ]
-    found = KafkaView(cluster(5, topic("a", *partitions)))
+    view = KafkaView(cluster(5, topic("a", *partitions)))
     for broker in range(1, 6):
-        moves = leaders.moves_away(found, broker)
+        moves = leaders.moves_away(view, broker)
         by_name = {f"a-{p.id}": p for p in partitions}
         for named, replicas in moves.after.items():
             p = by_name[named]
@@ -149,8 +149,8 @@ def test_moved_leaderships_leave_the_same_replicas_in_order_behind_one_that_can_
 
 def test_elections_are_asked_for_what_is_off_its_preferred_replica() -> None:
     off = of(4, topic("orders", partition(0, (2, 1, 3), leader=1), partition(1, (4, 1, 3), (1, 3))), ORDERS_AT_HOME)
-    (found,) = restart.elect_targets(off, ALL, leaders.matching_partitions(off, None))
-    assert found.args == {"partitions": ["orders-0"]}
+    (planned_targets,) = restart.elect_targets(off, ALL, leaders.matching_partitions(off, None))
+    assert planned_targets.args == {"partitions": ["orders-0"]}
     assert restart.elect_targets(off, [name(1)], leaders.matching_partitions(off, None)) == ()
     assert restart.elect_targets(off, ALL, leaders.matching_partitions(off, "log*")) == ()
     assert not restart.elected(off, ["orders-0"]).done
@@ -162,8 +162,8 @@ ORDERS_AT_HOME = topic("logs", (1, 2, 3))
 # -- whole again ---------------------------------------------------------------------------------------------
 
 
-def waits(found: KafkaView, number: int, before: dict[str, Any] | None = None) -> str:
-    progress = restart.server_recovered(found, name(number), before or {})
+def waits(view: KafkaView, number: int, before: dict[str, Any] | None = None) -> str:
+    progress = restart.server_recovered(view, name(number), before or {})
     assert progress.done == (not progress.waiting_for)
     return progress.waiting_for
 
@@ -194,11 +194,11 @@ def test_a_controller_that_lags_is_not_recovered() -> None:
 def test_a_disk_that_fails_with_the_restart_is_waited_for_and_an_old_one_is_not() -> None:
     broken = (*DISKS[:3], replace(DISKS[3], error="KafkaStorageError"))
     lost = topic("orders", partition(0, (1, 2, 4), (1, 2), offline=(4,)))
-    found = of(4, lost, volumes=broken)
-    assert "online: /data" in waits(found, 4)
-    before = restart.baseline(found)
+    view = of(4, lost, volumes=broken)
+    assert "online: /data" in waits(view, 4)
+    before = restart.baseline(view)
     assert before == {"dir_errors": {"4": {"/data": "KafkaStorageError"}}, "offline": {name(4): ["orders-0"]}}
-    assert waits(found, 4, before) == ""
+    assert waits(view, 4, before) == ""
 
 
 def test_a_replica_that_a_reassignment_adds_is_not_waited_for() -> None:
@@ -214,6 +214,6 @@ def test_leaders_are_back_when_the_broker_leads_what_it_is_preferred_for() -> No
     assert not restart.leaders_moved(of(4, ORDERS), name(4)).done
 
 
-def without(found: KafkaView, reading: str) -> KafkaView:
-    state: KafkaState = replace(found.state, **{reading: None})
+def without(view: KafkaView, reading: str) -> KafkaView:
+    state: KafkaState = replace(view.state, **{reading: None})
     return KafkaView(state)

@@ -18,23 +18,23 @@ def throttled(default: str | None, **own: str) -> KafkaState:
     return cluster(3, broker_configs=configs | {"": {KEY: default} if default else {}})
 
 
-def found(state: KafkaState) -> list[tuple[str, str]]:
+def reported(state: KafkaState) -> list[tuple[str, str]]:
     return [(entity, value) for entity, _, value, _ in throttles(state)]
 
 
-def leftover(object: str, value: str) -> StaleSetting:
+def stale(object: str, value: str) -> StaleSetting:
     return StaleSetting(component="kafka", object=object, key=KEY, value=value, harm="")
 
 
 def test_inherited_throttles_are_reported_once() -> None:
-    assert found(throttled("1000")) == [("all brokers", "1000")]
-    assert found(throttled("1000", broker2="5")) == [("broker 2 (node2)", "5"), ("all brokers", "1000")]
-    assert found(throttled(None, broker2="5")) == [("broker 2 (node2)", "5")]
+    assert reported(throttled("1000")) == [("all brokers", "1000")]
+    assert reported(throttled("1000", broker2="5")) == [("broker 2 (node2)", "5"), ("all brokers", "1000")]
+    assert reported(throttled(None, broker2="5")) == [("broker 2 (node2)", "5")]
 
 
 def test_clearing_the_default_also_clears_equal_broker_values() -> None:
-    default, own, another = leftover("all brokers", "9"), leftover("broker 2", "9"), leftover("broker 3", "7")
+    default, own, another = stale("all brokers", "9"), stale("broker 2", "9"), stale("broker 3", "7")
     assert remaining_throttles(default, [default, own, another]) == [default, own]
     assert remaining_throttles(own, [own, another]) == [own]
-    assert remaining_throttles(own, [leftover("broker 2", "8")]), "from the broker's file"
+    assert remaining_throttles(own, [stale("broker 2", "8")]), "from the broker's file"
     assert remaining_throttles(default, [another]) == []

@@ -25,7 +25,7 @@ def loaded(text: str) -> dict[str, TopicSpec]:
 def rules(
     settings: dict[str, str | None], then: LiveTopic, now: LiveTopic | None = None, partitions: int = 3
 ) -> list[str]:
-    """What the gate says `now` of a plan that was made `then`."""
+    """Run the gate on the topic `now`, for a plan that was made on the topic `then`."""
     (target,) = plan.apply_targets({"t": TopicSpec(partitions=partitions, settings=settings)}, {"t": then}, ())
     return [r.rule for r in plan.change_obstacles(target.acts[-1], step_arguments(target, plan.Change), now or then)]
 
@@ -41,7 +41,7 @@ def test_a_topics_file_round_trips() -> None:
 
 
 @pytest.mark.parametrize(
-    ("body", "said"),
+    ("body", "message"),
     [
         ("t: {partition: 3}", "unknown key partition"),
         ("t: {partitions: 0}", "partitions must be a number"),
@@ -55,8 +55,8 @@ def test_a_topics_file_round_trips() -> None:
         ("t: {partitions: 1, settings: {leader.replication.throttled.replicas: '*'}}", "a throttle"),
     ],
 )
-def test_a_mistake_is_named_with_its_line(body: str, said: str) -> None:
-    with pytest.raises(ConfigError, match=said) as error:
+def test_a_mistake_is_named_with_its_line(body: str, message: str) -> None:
+    with pytest.raises(ConfigError, match=message) as error:
         loaded(f"topics:\n  good: {{partitions: 1}}\n  {body}\n")
     assert error.value.where == "t.yaml:3"
 
@@ -130,8 +130,8 @@ def test_an_undo_leaves_what_was_changed_again_since() -> None:
 @pytest.mark.parametrize(("then", "now", "refused"), [(0, 9, True), (9, 9, False), (9, 0, False), (None, 9, False)])
 def test_no_more_records_are_deleted_than_the_plan_named(then: int | None, now: int, refused: bool) -> None:
     (target,) = plan.apply_targets({}, {"t": live(records=then)}, ["t"])
-    found = plan.change_obstacles(plan.DELETE, step_arguments(target, plan.Change), live(records=now))
-    assert [r.rule for r in found] == ["KAFKA_TOPIC_IN_USE"] * refused
+    blockers = plan.change_obstacles(plan.DELETE, step_arguments(target, plan.Change), live(records=now))
+    assert [r.rule for r in blockers] == ["KAFKA_TOPIC_IN_USE"] * refused
 
 
 def deletion(then: LiveTopic, now: LiveTopic) -> list[tuple[str, bool]]:

@@ -106,8 +106,8 @@ def test_every_kind_of_drift_is_named() -> None:
         voters={"1": {}, "2": {}},
         resources={"group g": {}},
     )
-    found = {(d.part, d.name, d.field or d.kind): (d.before, d.after) for d in differences(before, after)}
-    assert found == {
+    result = {(d.part, d.name, d.field or d.kind): (d.before, d.after) for d in differences(before, after)}
+    assert result == {
         ("topics", "a", "id"): ("an-id", "another"),
         ("topics", "a", "partitions"): (1, 2),
         ("topics", "a", "config retention.ms"): ("1000", None),
@@ -143,9 +143,9 @@ def test_a_cluster_that_is_as_the_snapshot_has_nothing_to_do() -> None:
         quotas={quota_text({"user": None}): {"entity": {"user": None}, "values": {"x": 1.0}}},
         groups={"g": group(a_0=(5, 9, 10))},
     )
-    found = planned(same, same, logs=Logs(ranges={"a-0": (0, 10)}))
-    assert found.work == ()
-    assert found.notes == ()
+    plan = planned(same, same, logs=Logs(ranges={"a-0": (0, 10)}))
+    assert plan.work == ()
+    assert plan.notes == ()
 
 
 def test_a_topic_that_is_gone_comes_back_where_it_was_or_where_there_is_room() -> None:
@@ -168,22 +168,22 @@ def test_a_topic_that_is_gone_comes_back_where_it_was_or_where_there_is_room() -
 def test_a_topic_that_lacks_partitions_gets_them_and_keeps_what_it_has_more() -> None:
     snapshot = metadata(topics={"a": topic((1, 2), (2, 3), (3, 1)), "b": topic((1,))})
     live = metadata(topics={"a": topic((2, 1)), "b": topic((1,), (2,))})
-    found = planned(snapshot, live)
-    assert work(found) == {"add-partitions 1": {"a": {"from": 1, "to": 3, "assignment": [[2, 3], [3, 1]]}}}
-    assert any("more partitions" in n and "b" in n for n in found.notes)
-    assert any("not moved" in n and "a" in n for n in found.notes)
+    plan = planned(snapshot, live)
+    assert work(plan) == {"add-partitions 1": {"a": {"from": 1, "to": 3, "assignment": [[2, 3], [3, 1]]}}}
+    assert any("more partitions" in n and "b" in n for n in plan.notes)
+    assert any("not moved" in n and "a" in n for n in plan.notes)
 
 
 def test_configs_go_back_with_their_previous_values_and_go_away_only_when_named() -> None:
     snapshot = metadata(topics={"a": topic((1,), k="old")}, brokers={"default": broker(x="1"), "9": broker(y="1")})
     live = metadata(topics={"a": topic((1,), k="new", extra="1")}, brokers={"default": broker(), "1": broker()})
-    found = planned(snapshot, live)
-    assert work(found)["configs 1"] == [
+    plan = planned(snapshot, live)
+    assert work(plan)["configs 1"] == [
         {"type": 2, "name": "a", "changes": {"k": "old"}, "previous": {"k": "new"}},
         {"type": 4, "name": "", "changes": {"x": "1"}, "previous": {"x": None}},
     ]
-    assert any("topic/a/extra" in n for n in found.notes)
-    assert any("no longer exist: 9" in n for n in found.notes)
+    assert any("topic/a/extra" in n for n in plan.notes)
+    assert any("no longer exist: 9" in n for n in plan.notes)
     named = planned(snapshot, live, delete=Deletions.parse(["config=topic/a/*"]))
     assert work(named)["configs 1"][0]["changes"] == {"k": "old", "extra": None}
 
@@ -194,16 +194,16 @@ def test_throttles_of_moves_long_over_are_not_brought_back() -> None:
     snapshot = metadata(
         topics={"a": topic((1,), **throttle), "new": topic((1,), **throttle)}, brokers={"1": broker(**rate)}
     )
-    found = work(planned(snapshot, metadata(topics={"a": topic((1,))}, brokers={"1": broker()})))
-    assert found["create-topics 1"]["new"]["configs"] == {"k": "v"}
-    assert [r["changes"] for r in found["configs 1"]] == [{"k": "v"}]
+    result = work(planned(snapshot, metadata(topics={"a": topic((1,))}, brokers={"1": broker()})))
+    assert result["create-topics 1"]["new"]["configs"] == {"k": "v"}
+    assert [r["changes"] for r in result["configs 1"]] == [{"k": "v"}]
     had = metadata(topics={"a": topic((1,), k="v"), "new": topic((1,), k="v")}, brokers={"1": broker()})
     assert restore_test.restore_differences(snapshot, had) == ()
 
 
 def test_a_snapshot_of_another_cluster_is_reported() -> None:
-    found = planned(replace(metadata(), cluster="old", cluster_id="z"), metadata())
-    assert found.notes == ("the snapshot is from another cluster: old, z",)
+    plan = planned(replace(metadata(), cluster="old", cluster_id="z"), metadata())
+    assert plan.notes == ("the snapshot is from another cluster: old, z",)
 
 
 def test_topics_are_deleted_only_by_name_last_and_never_what_the_snapshot_has() -> None:
@@ -221,22 +221,22 @@ def test_topics_are_deleted_only_by_name_last_and_never_what_the_snapshot_has() 
 
 def test_acls_and_quotas_are_added_and_go_only_when_named() -> None:
     other = {**ACL, "principal": "User:bob", "permission": "deny"}
-    mine = {"entity": {"user": "alice", "client-id": None}, "values": {"producer_byte_rate": 2.0}}
+    own = {"entity": {"user": "alice", "client-id": None}, "values": {"producer_byte_rate": 2.0}}
     theirs = {"entity": {"user": "bob"}, "values": {"producer_byte_rate": 1.0}}
-    snapshot = metadata(acls={acl_text(ACL): ACL}, quotas={quota_text(mine["entity"]): mine})
+    snapshot = metadata(acls={acl_text(ACL): ACL}, quotas={quota_text(own["entity"]): own})
     live = metadata(acls={acl_text(other): other}, quotas={"user bob": theirs})
-    found = planned(snapshot, live)
-    assert work(found) == {
+    plan = planned(snapshot, live)
+    assert work(plan) == {
         "quotas 1": [
             {
-                "entity": mine["entity"],
+                "entity": own["entity"],
                 "changes": {"producer_byte_rate": 2.0},
                 "previous": {"producer_byte_rate": None},
             }
         ],
         "create-acls 1": [ACL],
     }
-    assert sum("kept (--delete" in n for n in found.notes) == 2
+    assert sum("kept (--delete" in n for n in plan.notes) == 2
     named = work(planned(snapshot, live, delete=Deletions.parse(["acl=deny User:bob*", "quota=user bob"])))
     assert named["delete-acls 1"] == [other]
     assert named["quotas 1"][1]["changes"] == {"producer_byte_rate": None}
@@ -255,39 +255,39 @@ def test_offsets_of_stopped_groups_are_set_and_those_with_members_are_left() -> 
         topics={"a": topic((1,), (1,))},
         groups={"idle": group(a_0=(9, None, 10)), "busy": group("Stable", a_0=(9, None, 10))},
     )
-    found = planned(snapshot, live, logs=Logs(ranges={"a-0": (3, 10), "a-1": (0, 50)}), offsets="offset")
-    assert work(found) == {
+    plan = planned(snapshot, live, logs=Logs(ranges={"a-0": (3, 10), "a-1": (0, 50)}), offsets="offset")
+    assert work(plan) == {
         "offsets 1": {"group": "gone", "offsets": {"a-0": 3}, "previous": {"a-0": None}},
         "offsets 2": {"group": "idle", "offsets": {"a-0": 5}, "previous": {"a-0": 9}},
     }, "below the log's start is its start, beyond its end is nowhere"
-    assert any("with active members" in n and "busy" in n for n in found.notes)
-    assert any("idle a-1" in n for n in found.notes)
+    assert any("with active members" in n and "busy" in n for n in plan.notes)
+    assert any("idle a-1" in n for n in plan.notes)
 
 
 def test_offsets_in_a_topic_that_was_recreated_go_by_time() -> None:
     snapshot = metadata(topics={"a": topic((1,), (1,))}, groups={"g": group(a_0=(5, 900, 10), a_1=(10, None, 10))})
     live = metadata(topics={"a": topic((1,), (1,), id="another")})
-    wish = Selection()
+    selection = Selection()
     at_ms = int(AT.timestamp() * 1000)
-    assert timestamps_to_look_up(snapshot, live, wish) == {"g": {"a-0": 900, "a-1": at_ms}}
+    assert timestamps_to_look_up(snapshot, live, selection) == {"g": {"a-0": 900, "a-1": at_ms}}
     assert timestamps_to_look_up(snapshot, live, Selection(offsets="offset")) == {}
     assert timestamps_to_look_up(snapshot, snapshot, Selection(offsets="timestamp")) == {
         "g": {"a-0": 900, "a-1": at_ms}
     }
     ranges = {"a-0": (0, 4), "a-1": (0, 4)}
-    found = plan_restore(snapshot, live, wish, Logs(ranges=ranges, by_time={("g", "a-0"): 1, ("g", "a-1"): 4}))
-    assert work(found)["offsets 1"]["offsets"] == {"a-0": 1, "a-1": 4}
+    plan = plan_restore(snapshot, live, selection, Logs(ranges=ranges, by_time={("g", "a-0"): 1, ("g", "a-1"): 4}))
+    assert work(plan)["offsets 1"]["offsets"] == {"a-0": 1, "a-1": 4}
 
 
 def test_groups_begin_at_the_start_of_a_topic_that_the_restore_makes() -> None:
     snapshot = metadata(topics={"a": topic((1,))}, groups={"g": group(a_0=(5, 900, 10))})
-    found = planned(snapshot, metadata())
-    assert [w.kind for w in found.work] == ["create-topics", "offsets"]
-    assert found.work[1].items["offsets"] == {"a-0": 0}
-    for wish in ({"offsets": "offset"}, {"parts": ("groups",)}):
-        told = planned(snapshot, metadata(), **wish)
-        assert "offsets" not in [w.kind for w in told.work]
-        assert any("g a-0" in n for n in told.notes)
+    plan = planned(snapshot, metadata())
+    assert [w.kind for w in plan.work] == ["create-topics", "offsets"]
+    assert plan.work[1].items["offsets"] == {"a-0": 0}
+    for selection in ({"offsets": "offset"}, {"parts": ("groups",)}):
+        reported = planned(snapshot, metadata(), **selection)
+        assert "offsets" not in [w.kind for w in reported.work]
+        assert any("g a-0" in n for n in reported.notes)
 
 
 def test_a_restore_needs_the_current_metadata() -> None:
@@ -340,9 +340,6 @@ def test_deletions_must_be_understood(word: str) -> None:
         Deletions.parse([word])
 
 
-# -- each step, told by a fresh reading --------------------------------------------------------------------------
-
-
 def test_every_step_of_a_plan_is_not_done_before_and_done_after() -> None:
     """The live cluster becomes the snapshot: then all steps are done, and before that none."""
     quota = {"entity": {"user": "alice"}, "values": {"producer_byte_rate": 2.0}}
@@ -358,8 +355,8 @@ def test_every_step_of_a_plan_is_not_done_before_and_done_after() -> None:
         topics={"small": topic((1,)), "set": topic((1,)), "extra": topic((1,), id="x")}, acls={acl_text(other): other}
     )
     delete = Deletions.parse(["topic=extra", "acl=*"])
-    found = planned(snapshot, live, delete=delete, logs=Logs(ranges={"set-0": (0, 10)}))
-    kinds = [w.kind for w in found.work]
+    plan = planned(snapshot, live, delete=delete, logs=Logs(ranges={"set-0": (0, 10)}))
+    kinds = [w.kind for w in plan.work]
     assert sorted(kinds) == sorted(
         [
             "create-topics",
@@ -372,7 +369,7 @@ def test_every_step_of_a_plan_is_not_done_before_and_done_after() -> None:
             "delete-topics",
         ]
     )
-    for step in found.work:
+    for step in plan.work:
         args = {"kind": step.kind, "items": step.items}
         assert not execute.step_progress(live, **args).done, step.kind
         assert execute.step_progress(snapshot, **args).done, step.kind
@@ -394,9 +391,9 @@ def test_what_was_not_read_is_not_mistaken_for_gone(kind: str, items: Any, unrea
     args = {"kind": kind, "items": items}
     assert execute.step_progress(metadata(), **args).done
     assert execute.step_progress(metadata(unread={"brokers/9": "down", "groups/g": "slow"}), **args).done
-    told = execute.step_progress(metadata(unread={unread: "silent"}), **args)
-    assert not told.done
-    assert "silent" in told.waiting_for
+    reported = execute.step_progress(metadata(unread={unread: "silent"}), **args)
+    assert not reported.done
+    assert "silent" in reported.waiting_for
 
 
 def test_a_topic_that_somebody_made_meanwhile_in_another_form_stops_the_job() -> None:
@@ -436,12 +433,12 @@ def test_too_much_for_a_small_broker_is_refused_and_a_part_of_it_is_not() -> Non
 
 
 def test_restore_steps_run_in_order() -> None:
-    found = planned(metadata(topics={"orders": topic((1, 2))}), metadata(topics={}))
-    proposal = restore_proposal("nightly-1", "/backup", found)
-    assert [t.rank for t in proposal.targets] == list(range(1, len(found.work) + 1))
-    assert [(t.args["kind"], t.args["items"]) for t in proposal.targets] == [(w.kind, w.items) for w in found.work]
+    plan = planned(metadata(topics={"orders": topic((1, 2))}), metadata(topics={}))
+    proposal = restore_proposal("nightly-1", "/backup", plan)
+    assert [t.rank for t in proposal.targets] == list(range(1, len(plan.work) + 1))
+    assert [(t.args["kind"], t.args["items"]) for t in proposal.targets] == [(w.kind, w.items) for w in plan.work]
     assert {(t.args["id"], t.args["destination"]) for t in proposal.targets} == {("nightly-1", "/backup")}
-    assert proposal.notes == found.notes
+    assert proposal.notes == plan.notes
 
 
 def test_a_selection_accepts_only_known_parts_and_offset_modes() -> None:

@@ -21,11 +21,11 @@ def logs(draw: st.DrawFn) -> Log:
     """A log with gaps, as compaction leaves them, and with records of one millisecond."""
     steps = draw(st.lists(st.tuples(st.integers(1, 5), st.just(0) | st.integers(0, 10**7)), min_size=1, max_size=60))
     at, time_ms = draw(st.integers(0, 1000)), draw(st.integers(1, 2**41))
-    found = []
+    result = []
     for offset_step, time_step in steps:
-        found.append((at, time_ms))
+        result.append((at, time_ms))
         at, time_ms = at + offset_step, time_ms + time_step
-    return found
+    return result
 
 
 class Broker:
@@ -62,8 +62,8 @@ def test_a_consumer_that_seeks_to_the_timestamp_misses_nothing(log: Log, data: s
     """Also where the record at the offset was compacted away."""
     offset = data.draw(st.integers(log[0][0], log[-1][0]))
     broker = Broker({"a-0": log})
-    found = find_timestamps({"a-0": offset}, broker.last(), broker.ask, ROUNDS)
-    first = broker.first_not_older(log, found["a-0"])
+    timestamps = find_timestamps({"a-0": offset}, broker.last(), broker.ask, ROUNDS)
+    first = broker.first_not_older(log, timestamps["a-0"])
     assert first is not None
     kept = [o for o, _ in log]
     assert first[0] <= kept[bisect_left(kept, offset)]
@@ -74,9 +74,9 @@ def test_times_that_go_backwards_still_lead_to_the_offset_or_before_it(times: li
     log = list(enumerate(times))
     offset = data.draw(st.integers(0, len(log) - 1))
     broker = Broker({"a-0": log})
-    found = find_timestamps({"a-0": offset}, broker.last(), broker.ask, ROUNDS)
-    if "a-0" in found:
-        first = broker.first_not_older(log, found["a-0"])
+    timestamps = find_timestamps({"a-0": offset}, broker.last(), broker.ask, ROUNDS)
+    if "a-0" in timestamps:
+        first = broker.first_not_older(log, timestamps["a-0"])
         assert first is not None
         assert first[0] <= offset
 
@@ -86,8 +86,8 @@ def test_many_partitions_take_as_few_requests_as_one() -> None:
     log = [(n, 1_700_000_000_000 + n * week_ms // records) for n in range(0, records, 100)]
     broker = Broker({f"a-{n}": log for n in range(8)})
     wanted = {f"a-{n}": log[100 * (n + 1)][0] for n in range(8)}
-    found = find_timestamps(wanted, broker.last(), broker.ask, ROUNDS)
-    assert found == {f"a-{n}": log[100 * (n + 1)][1] for n in range(8)}
+    timestamps = find_timestamps(wanted, broker.last(), broker.ask, ROUNDS)
+    assert timestamps == {f"a-{n}": log[100 * (n + 1)][1] for n in range(8)}
     assert broker.asked <= 8
 
 

@@ -24,23 +24,23 @@ def listed(name: str, *wanted: str, topic: str | None = None) -> set[str]:
 
 def test_status_names_each_server_with_what_it_does() -> None:
     report = lists.status(state("broker_down"))
-    found = {row["server"]: row for row in rows(report, "servers")}
-    assert {name: row["state"] for name, row in found.items()} == {
+    result = {row["server"]: row for row in rows(report, "servers")}
+    assert {name: row["state"] for name, row in result.items()} == {
         "node1": "up",
         "node2": "up",
         "node3": "up",
         "node4": "fenced, no answer",
     }
-    assert found["node4"]["leaders"] is None
-    assert found["node1"]["replicas"] == 6
+    assert result["node4"]["leaders"] is None
+    assert result["node1"]["replicas"] == 6
     assert report.status == "warning"
     assert report.facts["under_replicated"] == 6
     assert report.facts["controller"] == "1 (node1)"
 
 
 def test_status_lists_a_broker_that_the_inventory_lacks() -> None:
-    found = {row["server"]: row["state"] for row in rows(lists.status(state("unknown_broker")), "servers")}
-    assert found["broker 9"] == "not in the inventory"
+    result = {row["server"]: row["state"] for row in rows(lists.status(state("unknown_broker")), "servers")}
+    assert result["broker 9"] == "not in the inventory"
 
 
 def test_partitions_are_narrowed_by_condition_and_topic() -> None:
@@ -55,22 +55,22 @@ def test_partitions_are_narrowed_by_condition_and_topic() -> None:
 
 
 def test_a_partition_shows_what_is_missing_and_its_size() -> None:
-    found = {row["partition"]: row for row in rows(lists.partitions(state("disk_skew")), "partitions")}
-    assert found["orders-0"]["size_bytes"] == 40 * 2**30
+    result = {row["partition"]: row for row in rows(lists.partitions(state("disk_skew")), "partitions")}
+    assert result["orders-0"]["size_bytes"] == 40 * 2**30
     down = {row["partition"]: row for row in rows(lists.partitions(state("broker_down")), "partitions")}
     assert down["orders-1"]["missing"] == [4]
     assert down["orders-1"]["state"] == "under-replicated"
 
 
 def test_topics_by_size_have_the_largest_first() -> None:
-    found = rows(lists.topics(state("disk_skew"), by_size=True), "topics")
-    assert [row["topic"] for row in found] == ["orders", "__consumer_offsets"]
-    assert found[0]["size_bytes"] == (40 + 30 + 60) * 2**30
+    result = rows(lists.topics(state("disk_skew"), by_size=True), "topics")
+    assert [row["topic"] for row in result] == ["orders", "__consumer_offsets"]
+    assert result[0]["size_bytes"] == (40 + 30 + 60) * 2**30
 
 
 def test_lagging_groups_are_those_behind() -> None:
-    found = rows(lists.groups(state("group_stopped"), lagging=True), "groups")
-    assert [(row["group"], row["condition"], row["lag"]) for row in found] == [("shipping", "stopped", 510)]
+    result = rows(lists.groups(state("group_stopped"), lagging=True), "groups")
+    assert [(row["group"], row["condition"], row["lag"]) for row in result] == [("shipping", "stopped", 510)]
     each = rows(lists.groups(state("group_stopped"), group="ship*", each_partition=True), "partitions")
     assert [(row["partition"], row["lag"], row["condition"]) for row in each] == [
         ("orders-0", 500, "stopped"),
@@ -92,7 +92,7 @@ def test_log_dirs_say_which_broker_is_not_among_them() -> None:
 @pytest.mark.parametrize(
     "make", [lists.status, lists.partitions, lists.topics, lists.groups, lists.log_dirs], ids=lambda f: f.__name__
 )
-def test_a_list_without_its_reading_is_an_error_that_says_why(make) -> None:
+def test_a_list_without_its_reading_is_an_error_that_reports_why(make) -> None:
     bare = replace(state("bare"), unread={"topics": "cannot connect"})
     with pytest.raises(StateUnknown):
         make(bare)

@@ -104,11 +104,11 @@ def layout_of(state: Path, extra: list[str], argv: list[str]) -> dict[str, Any]:
     """The state as a compact layout, whatever form the case has it in."""
     content = state.read_text()
     if content.startswith("{") and json.loads(content).get("component") == "kafka-layout" and not extra:
-        found: dict[str, Any] = json.loads(content)
-        known = {b["id"] for b in found["brokers"]}
+        metadata: dict[str, Any] = json.loads(content)
+        known = {b["id"] for b in metadata["brokers"]}
         if argv[0] == "add":
-            found["brokers"] += [{"id": int(n)} for n in argv[1].split(",") if int(n) not in known]
-        return found
+            metadata["brokers"] += [{"id": int(n)} for n in argv[1].split(",") if int(n) not in known]
+        return metadata
     out = io.BytesIO()
     write_compact(read_layout(state, brokers=read_brokers(Path(extra[1])) if extra else ()).layout, out)
     again: dict[str, Any] = json.loads(out.getvalue())

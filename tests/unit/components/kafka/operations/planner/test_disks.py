@@ -27,12 +27,12 @@ def one_broker(sizes: list[int], at: list[int], dirs: int, **fields: object) -> 
     )
 
 
-def least_bytes(found: Layout, tolerance: float) -> int | None:
+def least_bytes(cluster: Layout, tolerance: float) -> int | None:
     """The fewest bytes moved by any assignment of replicas to directories that is in band; None when none is."""
-    assert found.dirs is not None
-    assert found.data_dirs is not None
-    sizes, home = found.size_bytes.tolist(), found.dirs[:, 0].tolist()
-    count = len(found.data_dirs)
+    assert cluster.dirs is not None
+    assert cluster.data_dirs is not None
+    sizes, home = cluster.size_bytes.tolist(), cluster.dirs[:, 0].tolist()
+    count = len(cluster.data_dirs)
     share = sum(sizes) / count
     low, high = max(0, int(np.floor((1 - tolerance) * share))), int(np.ceil((1 + tolerance) * share))
     best = None
@@ -46,16 +46,16 @@ def least_bytes(found: Layout, tolerance: float) -> int | None:
 
 def replayed(plan: DisksPlan) -> list[int]:
     """The bytes of every directory after the moves, each of which must start where the replica is."""
-    found = plan.layout
-    assert found.dirs is not None
-    assert found.data_dirs is not None
-    at = found.dirs.copy()
+    cluster = plan.layout
+    assert cluster.dirs is not None
+    assert cluster.data_dirs is not None
+    at = cluster.dirs.copy()
     for move in plan.moves:
         places = np.flatnonzero(at[move.row] == move.source)
         assert len(places) == 1
-        assert found.data_dirs.node[move.source] == found.data_dirs.node[move.target]
+        assert cluster.data_dirs.node[move.source] == cluster.data_dirs.node[move.target]
         at[move.row, places[0]] = move.target
-    return [int((found.size_bytes[:, None] * (at == d)).sum()) for d in range(len(found.data_dirs))]
+    return [int((cluster.size_bytes[:, None] * (at == d)).sum()) for d in range(len(cluster.data_dirs))]
 
 
 @settings(max_examples=examples(150), deadline=None)
@@ -63,9 +63,9 @@ def replayed(plan: DisksPlan) -> list[int]:
 def test_a_small_broker_moves_the_least_that_is_possible(data: st.DataObject, dirs: int, tolerance: float) -> None:
     sizes = data.draw(st.lists(st.integers(1, 100), min_size=1, max_size=7))
     at = [data.draw(st.integers(0, dirs - 1)) for _ in sizes]
-    found = one_broker(sizes, at, dirs)
-    plan = propose_disks(found, Request(tolerance={"bytes": tolerance}))
-    best = least_bytes(found, tolerance)
+    cluster = one_broker(sizes, at, dirs)
+    plan = propose_disks(cluster, Request(tolerance={"bytes": tolerance}))
+    best = least_bytes(cluster, tolerance)
     assert replayed(plan) == plan.after.tolist()
     if best is None:
         assert plan.residual
@@ -100,19 +100,19 @@ def _after(plan: DisksPlan) -> list[int]:
 
 
 def test_an_offline_directory_neither_gives_nor_takes() -> None:
-    found = layout(
+    cluster = layout(
         {"t": [[1]] * 4},
         sizes={"t": [10, 10, 10, 10]},
         log_dirs=[LogDirRow(broker=1, path=f"/d{n}", offline=n == 2) for n in range(3)],
         dirs={"t": [[0], [0], [2], [2]]},
     )
-    plan = propose_disks(found, Request())
+    plan = propose_disks(cluster, Request())
     assert plan.after.tolist() == [10, 10, 20]
     assert any("offline" in text for text in plan.residual)
 
 
 def test_a_directory_takes_no_more_than_the_watermark_allows() -> None:
-    found = layout(
+    cluster = layout(
         {"t": [[1]] * 6},
         sizes={"t": [10] * 6},
         log_dirs=[
@@ -121,13 +121,13 @@ def test_a_directory_takes_no_more_than_the_watermark_allows() -> None:
         ],
         dirs={"t": [[0]] * 6},
     )
-    plan = propose_disks(found, Request(watermark=0.85))
+    plan = propose_disks(cluster, Request(watermark=0.85))
     assert plan.after.tolist() == [50, 10]  # room for 15 more
     assert any("/b ends with 10 B" in text for text in plan.residual)
 
 
 def test_shares_follow_the_sizes_of_the_volumes_and_pinned_partitions_stay() -> None:
-    found = layout(
+    cluster = layout(
         {"a": [[1]] * 6, "b": [[1]] * 6},
         sizes={"a": [10] * 6, "b": [10] * 6},
         log_dirs=[
@@ -136,9 +136,9 @@ def test_shares_follow_the_sizes_of_the_volumes_and_pinned_partitions_stay() -> 
         ],
         dirs={"a": [[0]] * 6, "b": [[0]] * 6},
     )
-    assert propose_disks(found, Request()).after.tolist() == [30, 90]
+    assert propose_disks(cluster, Request()).after.tolist() == [30, 90]
     pinned = np.array([True] * 6 + [False] * 6)
-    assert propose_disks(found, Request(pinned=pinned)).after.tolist() == [60, 60]
+    assert propose_disks(cluster, Request(pinned=pinned)).after.tolist() == [60, 60]
 
 
 def test_a_layout_without_directories_is_refused() -> None:

@@ -160,10 +160,10 @@ def test_rows_are_spread_over_update_domains_after_racks(case: tuple[Layout, Req
     racks = updates = 0
     for row, new in enumerate(plan.copies.tolist()):
         members = [b for b in new if b >= 0]
-        found = brute.violations(layout, request, row, members)
+        result = brute.violations(layout, request, row, members)
         least = brute.violations(layout, request, row, brute.choices(layout, request, row)[0])
-        racks += found[0] - least[0]
-        updates += found[1] - least[1]
+        racks += result[0] - least[0]
+        updates += result[1] - least[1]
     assert racks == 0
     if plan.optimal and best is not None:
         assert updates == 0

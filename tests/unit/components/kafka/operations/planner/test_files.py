@@ -1,4 +1,4 @@
-"""Every form of file gives the layout that it says, or an error that names the file and the place."""
+"""Each file format gives the expected layout, or an error with the file and location."""
 
 from __future__ import annotations
 
@@ -74,48 +74,48 @@ def read(tmp_path: Path, content: Any) -> LoadedLayout:
     return read_layout(write(tmp_path / "file", content))
 
 
-def same(one: Layout, other: Layout) -> bool:
-    def plain(found: Layout) -> Any:
-        dirs = found.data_dirs
+def same(first: Layout, other: Layout) -> bool:
+    def plain(cluster: Layout) -> Any:
+        dirs = cluster.data_dirs
         return {
-            "brokers": [np.asarray(getattr(found.nodes, n)).tolist() for n in type(found.nodes).__slots__],
+            "brokers": [np.asarray(getattr(cluster.nodes, n)).tolist() for n in type(cluster.nodes).__slots__],
             "dirs": dirs and [np.asarray(getattr(dirs, n)).tolist() for n in type(dirs).__slots__],
             **{
-                n: np.asarray(getattr(found, n)).tolist()
-                for n in type(found).__slots__
+                n: np.asarray(getattr(cluster, n)).tolist()
+                for n in type(cluster).__slots__
                 if n not in ("nodes", "data_dirs")
             },
         }
 
-    return bool(plain(one) == plain(other))
+    return bool(plain(first) == plain(other))
 
 
-def test_a_compact_file_is_sorted_by_number_and_keeps_all_that_it_says(tmp_path: Path) -> None:
-    found = read(tmp_path, COMPACT).layout
-    assert found.nodes.ids.tolist() == [1, 2, 3]
-    assert found.nodes.live.tolist() == [True, False, True]
-    assert [found.nodes.zones[r] if r >= 0 else None for r in found.nodes.zone] == ["a", None, "b"]
-    assert found.nodes.update_domain.tolist() == [0, -1, -1]
-    assert found.numbers.tolist() == [0, 5]
-    assert replicas_of(found) == [[3], [1, 3]]
-    assert found.leader.tolist() == [-1, 0]
-    assert found.size_bytes.tolist() == [20, 10]
-    assert found.bytes_in is not None
-    assert found.bytes_in.tolist() == [2.5, 1]
-    assert found.dirs is not None
-    assert found.dirs.tolist() == [[1, -1], [0, 1]]
-    assert found.busy is not None
-    assert found.busy.tolist() == [False, True]
-    assert [found.row_name(row) for row in range(2)] == ["t-0", "t-5"]
+def test_a_compact_file_is_sorted_by_number_and_keeps_all_its_data(tmp_path: Path) -> None:
+    cluster = read(tmp_path, COMPACT).layout
+    assert cluster.nodes.ids.tolist() == [1, 2, 3]
+    assert cluster.nodes.live.tolist() == [True, False, True]
+    assert [cluster.nodes.zones[r] if r >= 0 else None for r in cluster.nodes.zone] == ["a", None, "b"]
+    assert cluster.nodes.update_domain.tolist() == [0, -1, -1]
+    assert cluster.numbers.tolist() == [0, 5]
+    assert replicas_of(cluster) == [[3], [1, 3]]
+    assert cluster.leader.tolist() == [-1, 0]
+    assert cluster.size_bytes.tolist() == [20, 10]
+    assert cluster.bytes_in is not None
+    assert cluster.bytes_in.tolist() == [2.5, 1]
+    assert cluster.dirs is not None
+    assert cluster.dirs.tolist() == [[1, -1], [0, 1]]
+    assert cluster.busy is not None
+    assert cluster.busy.tolist() == [False, True]
+    assert [cluster.row_name(row) for row in range(2)] == ["t-0", "t-5"]
 
 
 @quick
-@given(found=layouts(dead=True))
-def test_a_compact_file_round_trips(tmp_path: Path, found: Layout) -> None:
+@given(cluster=layouts(dead=True))
+def test_a_compact_file_round_trips(tmp_path: Path, cluster: Layout) -> None:
     out = io.BytesIO()
-    write_compact(found, out)
+    write_compact(cluster, out)
     (tmp_path / "compact.json").write_bytes(out.getvalue())
-    assert same(read_layout(tmp_path / "compact.json").layout, found)
+    assert same(read_layout(tmp_path / "compact.json").layout, cluster)
 
 
 def change(path: str, value: Any) -> dict[str, Any]:
@@ -132,7 +132,7 @@ def change(path: str, value: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(
-    ("path", "value", "said"),
+    ("path", "value", "message"),
     [
         ("version", 2, "has format version 2"),
         ("cluster", 7, "at cluster: expected text"),
@@ -165,8 +165,8 @@ def change(path: str, value: Any) -> dict[str, Any]:
         ("topics.0.busy", [4], "there is no partition 4"),
     ],
 )
-def test_errors_in_a_compact_file_name_their_location(path: str, value: Any, said: str, tmp_path: Path) -> None:
-    with pytest.raises(ConfigError, match=said) as caught:
+def test_errors_in_a_compact_file_name_their_location(path: str, value: Any, message: str, tmp_path: Path) -> None:
+    with pytest.raises(ConfigError, match=message) as caught:
         read(tmp_path, change(path, value))
     assert caught.value.code == "STATE_INVALID"
     assert caught.value.where == str(tmp_path / "file")
@@ -187,8 +187,8 @@ def test_a_state_gives_sizes_of_leaders_racks_directories_and_what_is_being_move
         ),
     )
     save_state(state, tmp_path / "state.json")
-    for found in (layout_from_state(state), read_layout(tmp_path / "state.json")):
-        lay = found.layout
+    for loaded in (layout_from_state(state), read_layout(tmp_path / "state.json")):
+        lay = loaded.layout
         assert lay.nodes.ids.tolist() == [1, 2, 3, 9]
         assert lay.nodes.live.tolist() == [True, True, False, False]
         assert replicas_of(lay) == [[1, 2], [3, 1], [2, 9]]
@@ -199,9 +199,9 @@ def test_a_state_gives_sizes_of_leaders_racks_directories_and_what_is_being_move
         assert lay.nodes.total_bytes.tolist() == [100, 0, 50, 0]  # one volume, two directories
         assert lay.busy is not None
         assert lay.busy.tolist() == [False, False, True]
-        assert "t-2" in found.warnings[0]
-        assert found.names is not None
-        assert found.names["prod/kafka/node2"] == 2
+        assert "t-2" in loaded.warnings[0]
+        assert loaded.names is not None
+        assert loaded.names["prod/kafka/node2"] == 2
 
 
 def test_rates_are_what_grew_between_two_states(tmp_path: Path) -> None:
@@ -224,11 +224,11 @@ def test_rates_are_what_grew_between_two_states(tmp_path: Path) -> None:
         with_rates(now, read(tmp_path, COMPACT))
 
 
-def test_a_state_without_sizes_says_so_and_one_without_topics_is_refused(tmp_path: Path) -> None:
+def test_a_state_without_sizes_reports_it_and_one_without_topics_is_refused(tmp_path: Path) -> None:
     state = cluster(3, topic("t", [1, 2]), unread={"log_dirs": "timed out"})
-    found = layout_from_state(state)
-    assert found.layout.size_bytes.tolist() == [1]
-    assert "timed out" in found.warnings[0]
+    loaded = layout_from_state(state)
+    assert loaded.layout.size_bytes.tolist() == [1]
+    assert "timed out" in loaded.warnings[0]
     with pytest.raises(StateUnknown, match="topics"):
         layout_from_state(cluster(3, topics=None))
     save_state(cluster(3, topics=None), tmp_path / "state.json")
@@ -238,7 +238,7 @@ def test_a_state_without_sizes_says_so_and_one_without_topics_is_refused(tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("at", "value", "said"),
+    ("at", "value", "message"),
     [
         ("topics", {}, "at topics: expected a list"),
         ("topics", [{"name": "t"}], r"at topics\[0\].partitions"),
@@ -250,22 +250,22 @@ def test_a_state_without_sizes_says_so_and_one_without_topics_is_refused(tmp_pat
         ("nonsense", 1, "nonsense"),
     ],
 )
-def test_a_state_file_is_as_strict_here_as_elsewhere(at: str, value: Any, said: str, tmp_path: Path) -> None:
+def test_a_state_file_is_as_strict_here_as_elsewhere(at: str, value: Any, message: str, tmp_path: Path) -> None:
     save_state(cluster(2, topic("t", [1, 2])), tmp_path / "state.json")
     content = json.loads((tmp_path / "state.json").read_text()) | {at: value}
-    with pytest.raises(ConfigError, match=said) as caught:
+    with pytest.raises(ConfigError, match=message) as caught:
         read(tmp_path, content)
     assert caught.value.code == "STATE_INVALID"
 
 
 def test_the_text_of_describe_in_its_old_and_new_forms(tmp_path: Path) -> None:
-    found = read(tmp_path, DESCRIBED)
-    assert found.layout.groups == ("old-style", "orders")
-    assert replicas_of(found.layout) == [[7], [1, 2], [2, 3], [3, 1, 4]]
-    assert found.layout.leader.tolist() == [4, 1, -1, 2]
-    assert found.layout.busy is not None
-    assert found.layout.busy.tolist() == [False, False, False, True]
-    assert any("sizes" in w for w in found.warnings)
+    loaded = read(tmp_path, DESCRIBED)
+    assert loaded.layout.groups == ("old-style", "orders")
+    assert replicas_of(loaded.layout) == [[7], [1, 2], [2, 3], [3, 1, 4]]
+    assert loaded.layout.leader.tolist() == [4, 1, -1, 2]
+    assert loaded.layout.busy is not None
+    assert loaded.layout.busy.tolist() == [False, False, False, True]
+    assert any("sizes" in w for w in loaded.warnings)
     with pytest.raises(ConfigError, match="not a line of") as caught:
         read(tmp_path, DESCRIBED + "SLF4J: no binding\n")
     assert caught.value.where == f"{tmp_path / 'file'}:{len(DESCRIBED.splitlines()) + 1}"
@@ -277,12 +277,12 @@ def test_the_json_of_reassignments_and_what_generate_prints_around_it(tmp_path: 
     assert json.loads(text)["partitions"][0] == {
         "topic": "t", "partition": 1, "replicas": [3, 1], "log_dirs": ["any", "any"],
     }  # fmt: skip
-    found = read(tmp_path, text).layout
-    assert replicas_of(found) == [[1, 2], [3, 1]]
-    assert found.leader.tolist() == [0, 2]
+    cluster = read(tmp_path, text).layout
+    assert replicas_of(cluster) == [[1, 2], [3, 1]]
+    assert cluster.leader.tolist() == [0, 2]
     flat = json.dumps(json.loads(text))
     printed = f"Current partition replica assignment\n{flat}\n\nProposed partition reassignment configuration\n{{}}\n"
-    assert same(read(tmp_path, printed).layout, found)
+    assert same(read(tmp_path, printed).layout, cluster)
     for broken in ({"partition": "1"}, {"replicas": []}, {"replicas": [1, 1]}, {"log_dirs": ["any"]}, {"isr": 1}):
         row = {"topic": "t", "partition": 0, "replicas": [1, 2], **broken}
         with pytest.raises(ConfigError, match=r"partitions\[0\]|t-0"):
@@ -291,10 +291,10 @@ def test_the_json_of_reassignments_and_what_generate_prints_around_it(tmp_path: 
 
 def test_racks_come_from_a_file_and_brokers_from_options(tmp_path: Path) -> None:
     path = write(tmp_path / "racks.yaml", "1: a\n'2': b\n3: {rack: c, update_domain: u, total_bytes: 10}\n")
-    found = read_layout(write(tmp_path / "f", DESCRIBED), brokers=[*read_brokers(path), BrokerRow(id=9)])
-    assert found.layout.nodes.ids.tolist() == [1, 2, 3, 4, 7, 9]
-    assert [found.layout.nodes.zones[r] if r >= 0 else "-" for r in found.layout.nodes.zone] == list("abc---")
-    assert not any("has no racks" in w for w in found.warnings)
+    loaded = read_layout(write(tmp_path / "f", DESCRIBED), brokers=[*read_brokers(path), BrokerRow(id=9)])
+    assert loaded.layout.nodes.ids.tolist() == [1, 2, 3, 4, 7, 9]
+    assert [loaded.layout.nodes.zones[r] if r >= 0 else "-" for r in loaded.layout.nodes.zone] == list("abc---")
+    assert not any("has no racks" in w for w in loaded.warnings)
     for text in ("- 1", "a: b", "1: [x]", "1: {rak: a}", "1: {rack: 7}", ": :", "-1: a", "\x00"):
         with pytest.raises(ConfigError, match=r".") as caught:
             read_brokers(write(tmp_path / "racks.yaml", text))
@@ -377,9 +377,9 @@ def test_any_file_is_either_read_or_rejected(tmp_path: Path, content: str | byte
 
 
 def test_log_directories_of_a_layout_are_those_of_its_brokers() -> None:
-    found = layout(
+    cluster = layout(
         {"t": [[1, 2]]}, log_dirs=[LogDirRow(broker=1, path="/a"), LogDirRow(broker=2, path="/b")], dirs={"t": [[0, 1]]}
     )
-    assert found.dirs is not None
-    assert found.dirs.tolist() == [[0, 1]]
+    assert cluster.dirs is not None
+    assert cluster.dirs.tolist() == [[0, 1]]
     assert Partition(id=0, replicas=(1,), isr=(1,)).leader is None

@@ -47,7 +47,7 @@ def test_a_drain_is_refused_only_where_there_is_no_way(balance: tuple[Measure, .
     refused = 0
     for seed in range(60, 112):
         rows, sizes, room, racks = _case(seed)
-        found = layout(
+        cluster = layout(
             {"t": rows},
             sizes={"t": sizes},
             racks={b: f"r{rack}" for b, rack in racks.items()},
@@ -57,12 +57,12 @@ def test_a_drain_is_refused_only_where_there_is_no_way(balance: tuple[Measure, .
         leaving = sorted(((s, sum(row) - 1) for row, s in zip(rows, sizes, strict=True) if 1 in row), reverse=True)
         request = Request(drain=frozenset({0}), balance=balance, tolerance=dict.fromkeys(balance, 0.3))
         try:
-            plan = propose(found, request)
+            plan = propose(cluster, request)
         except Refused:
             assert not _any_way(leaving, room, racks), f"seed {seed}"
             refused += 1
             continue
-        new = replicas_of(found, plan.copies)
+        new = replicas_of(cluster, plan.copies)
         came = dict.fromkeys(racks, 0)
         for old, row, size in zip(rows, new, sizes, strict=True):
             assert 1 not in row

@@ -21,21 +21,21 @@ from tests.support.kafka.builders import cluster, partition, topic
 from tests.support.kafka.layouts import layout, replicas_of
 
 
-def _most_in_a_rack(found: Layout, rows: list[list[int]]) -> int:
-    rack = {int(b): int(r) for b, r in zip(found.nodes.ids, found.nodes.zone, strict=True)}
+def _most_in_a_rack(cluster: Layout, rows: list[list[int]]) -> int:
+    rack = {int(b): int(r) for b, r in zip(cluster.nodes.ids, cluster.nodes.zone, strict=True)}
     return max(max(Counter(rack[b] for b in row).values()) for row in rows)
 
 
 def test_racks_take_priority_over_update_domains() -> None:
-    found = layout(
+    cluster = layout(
         {"t": [[3, 2, 4], [3, 6, 5], [4, 3, 2], [6, 4, 3], [4, 2, 6]]},
         leaders={"t": [3, 3, 4, 6, 4]},
         brokers=range(1, 7),
         racks={1: "f1", 2: "f2", 3: "f2", 4: "f1", 5: "f1", 6: "f0"},
         domains={1: "u2", 2: "u0", 3: "u2", 4: "u2", 5: "u2", 6: "u1"},
     )
-    plan = propose(found, Request(factors={0: 3}))
-    assert _most_in_a_rack(found, replicas_of(found, plan.copies)) == 1
+    plan = propose(cluster, Request(factors={0: 3}))
+    assert _most_in_a_rack(cluster, replicas_of(cluster, plan.copies)) == 1
     assert plan.optimal
 
 
@@ -59,8 +59,8 @@ def test_a_lower_factor_drops_offline_then_lagging_replicas(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    found = partition(0, replicas, in_sync, offline=tuple(offline))
-    state = cluster(4, topic("t", found, partition(1, [1, 2])), minimum=1)
+    first = partition(0, replicas, in_sync, offline=tuple(offline))
+    state = cluster(4, topic("t", first, partition(1, [1, 2])), minimum=1)
     original = layout_from_state(state).layout
     with (tmp_path / "layout.json").open("wb") as file:
         write_compact(original, file)
@@ -95,40 +95,40 @@ def _rack_unaware_layout(*, rows: int, factor: int = 3) -> Layout:
 @pytest.mark.parametrize("balance", [(), ("bytes",), ("count",)])
 def test_a_drain_does_not_repair_racks_unless_asked(balance: tuple[Measure, ...]) -> None:
     """Reported in topicctl#35."""
-    found = _rack_unaware_layout(rows=90)
-    before = _crowding(found, found.copies)
-    own = int((found.copies == 0).sum())
+    cluster = _rack_unaware_layout(rows=90)
+    before = _crowding(cluster, cluster.copies)
+    own = int((cluster.copies == 0).sum())
     request = Request(drain=frozenset({0}), balance=balance, tolerance=dict.fromkeys(balance, 0.25), repair_zones=False)
-    plan = propose(found, request)
-    moved = int(added(found.copies, plan.copies).sum())
+    plan = propose(cluster, request)
+    moved = int(added(cluster.copies, plan.copies).sum())
     assert own <= moved <= 1.3 * own
-    assert (_crowding(found, plan.copies) <= before).all()
+    assert (_crowding(cluster, plan.copies) <= before).all()
     assert any("--repair-racks" in note for note in plan.residual)
-    repaired = propose(found, replace(request, repair_zones=True))
-    assert not _crowding(found, repaired.copies).any()
+    repaired = propose(cluster, replace(request, repair_zones=True))
+    assert not _crowding(cluster, repaired.copies).any()
     assert any("rack" in note for note in repaired.residual)
 
 
 @pytest.mark.parametrize("repair", [False, True])
 def test_a_budget_goes_to_the_drain_before_rack_repairs(repair: bool) -> None:
-    found = _rack_unaware_layout(rows=90)
-    own = int((found.copies == 0).sum())
-    plan = propose(found, Request(drain=frozenset({0}), max_moves=own // 2, repair_zones=repair))
+    cluster = _rack_unaware_layout(rows=90)
+    own = int((cluster.copies == 0).sum())
+    plan = propose(cluster, Request(drain=frozenset({0}), max_moves=own // 2, repair_zones=repair))
     assert 0 < int((plan.copies == 0).sum()) <= own - own // 4
 
 
 def test_new_replicas_go_only_to_the_named_brokers() -> None:
-    found = _rack_unaware_layout(rows=18)
-    plan = propose(found, Request(drain=frozenset({0}), to=frozenset({4, 6}), repair_zones=False))
-    came = plan.copies[added(found.copies, plan.copies)]
+    cluster = _rack_unaware_layout(rows=18)
+    plan = propose(cluster, Request(drain=frozenset({0}), to=frozenset({4, 6}), repair_zones=False))
+    came = plan.copies[added(cluster.copies, plan.copies)]
     assert set(came.tolist()) <= {4, 6}
-    led = found.leader != 0
-    assert (plan.copies[led, 0] == found.leader[led]).all()
+    led = cluster.leader != 0
+    assert (plan.copies[led, 0] == cluster.leader[led]).all()
 
 
-def _crowding(found: Layout, replicas: NDArray[np.int16]) -> NDArray[np.int64]:
+def _crowding(cluster: Layout, replicas: NDArray[np.int16]) -> NDArray[np.int64]:
     """Count each partition's replicas that share a rack with an earlier one."""
-    return np.array([len(row) - len(set(found.nodes.zone[row].tolist())) for row in replicas])
+    return np.array([len(row) - len(set(cluster.nodes.zone[row].tolist())) for row in replicas])
 
 
 def test_describe_output_marks_offline_and_lagging_replicas(tmp_path: Path) -> None:
@@ -137,10 +137,10 @@ def test_describe_output_marks_offline_and_lagging_replicas(tmp_path: Path) -> N
         line.format(0, 1, "4,1,2", "1", "4") + line.format(1, 2, "2,3,4", "2,3", "4") + line.format(2, 3, "3", "3", "")
     )
     (tmp_path / "topics.txt").write_text(f"Topic: t\tPartitionCount: 3\n{text}")
-    found = read_layout(tmp_path / "topics.txt").layout
-    assert found.nodes.live.tolist() == [True, True, True, False]
-    assert found.late is not None
-    assert found.late.tolist() == [[2, 0, 1], [0, 0, 2], [0, 0, 0]]
+    cluster = read_layout(tmp_path / "topics.txt").layout
+    assert cluster.nodes.live.tolist() == [True, True, True, False]
+    assert cluster.late is not None
+    assert cluster.late.tolist() == [[2, 0, 1], [0, 0, 2], [0, 0, 0]]
 
 
 def test_a_reassignment_without_a_version_is_version_1(tmp_path: Path) -> None:
@@ -151,25 +151,27 @@ def test_a_reassignment_without_a_version_is_version_1(tmp_path: Path) -> None:
 def test_brokers_with_larger_disks_get_more_bytes() -> None:
     disks = {b: (10_000 if b < 4 else 20_000, 10_000 if b < 4 else 20_000) for b in range(1, 7)}
     rows = [[1 + n % 6, 1 + (n + 1 + n // 6 % 5) % 6] for n in range(300)]
-    found = layout({"t": rows}, sizes={"t": [50] * 300}, disks=disks)
-    plan = propose(found, Request(balance=("bytes",), tolerance={"bytes": 0.05}))
+    cluster = layout({"t": rows}, sizes={"t": [50] * 300}, disks=disks)
+    plan = propose(cluster, Request(balance=("bytes",), tolerance={"bytes": 0.05}))
     held = np.bincount(plan.copies.ravel(), minlength=6) * 50
-    full = held / found.nodes.total_bytes
+    full = held / cluster.nodes.total_bytes
     assert full.max() <= 1.12 * full.min()
 
 
 def test_a_replacement_broker_without_leaders_gets_a_note() -> None:
-    found = layout({"t": [[1, 2], [2, 1], [3, 1], [3, 2]] * 3}, leaders={"t": [1, 2, 1, 2] * 3}, brokers=[4], dead=[3])
-    plan = propose(found, Request(drain=frozenset({2})))
+    cluster = layout(
+        {"t": [[1, 2], [2, 1], [3, 1], [3, 2]] * 3}, leaders={"t": [1, 2, 1, 2] * 3}, brokers=[4], dead=[3]
+    )
+    plan = propose(cluster, Request(drain=frozenset({2})))
     assert any("broker 4" in note and "bdops kafka leaders balance" in note for note in plan.residual)
 
 
 def test_adding_a_broker_to_a_nearly_empty_cluster_balances_counts_and_leaders() -> None:
-    found = LoadedLayout(
+    loaded = LoadedLayout(
         layout=layout({"t": [[1, 2, 3], [2, 3, 1], [3, 1, 2]] * 8}, sizes={"t": [900] * 24}, brokers=[4])
     )
-    request = build_request(found, PlanOptions(add=("4",)))
+    request = build_request(loaded, PlanOptions(add=("4",)))
     assert request.balance == ("count", "leaders")
-    plan = propose(found.layout, request)
+    plan = propose(loaded.layout, request)
     assert np.bincount(plan.copies[:, 0]).tolist() == [6, 6, 6, 6]
     assert np.bincount(plan.copies.ravel()).tolist() == [18, 18, 18, 18]

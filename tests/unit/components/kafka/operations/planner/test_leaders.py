@@ -58,21 +58,21 @@ def test_leaders_are_as_even_as_they_can_be_with_the_fewest_changes(
     low = int(np.floor((1 - tolerance) * share + 1e-6))
     high = int(np.ceil((1 + tolerance) * share - 1e-6))
     load = [leads.count(b) for b in receivers]
-    found = (sum(max(0, low - n, n - high) for n in load), sum(n * n for n in load))
+    result = (sum(max(0, low - n, n - high) for n in load), sum(n * n for n in load))
     best = brute.least_leader_changes(brute.rows_of(layout), able, current, receivers, low, high)
     assert placed.changes == sum(a != b for a, b in zip(leads, current, strict=True))
     assert placed.optimal
     assert placed.least_changes <= placed.changes
     if tolerance == 0:
-        assert (*found, placed.changes) == best
+        assert (*result, placed.changes) == best
     else:
-        assert found[0] == best[0]
-        if found[0] == 0:
+        assert result[0] == best[0]
+        if result[0] == 0:
             within = brute.least_leader_changes(
                 brute.rows_of(layout), able, current, receivers, low, high, squares=False
             )
             assert placed.changes == within[2], "inside the band nothing is made more even"
-    assert bool(placed.residual) == (found[0] > 0)
+    assert bool(placed.residual) == (result[0] > 0)
     after = replace(layout, copies=placed.replicas, leader=placed.replicas[:, 0].copy())
     again = place_leaders(after, after.copies, request)
     assert np.array_equal(again.replicas, placed.replicas)

@@ -1,4 +1,4 @@
-"""The checker of plans sees what is wrong with one: a good plan is damaged in one place, and it says so."""
+"""The plan checker detects each kind of damage to a valid plan."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def moves(n: int, new: list[int]) -> Callable[[Any], None]:
 
 
 @pytest.mark.parametrize(
-    ("damage", "said"),
+    ("damage", "message"),
     [
         (moves(0, [1, 1]), "t-0 gets a broker twice"),
         (moves(0, [9, 3]), "t-0 gets broker 9, which is not there"),
@@ -82,10 +82,10 @@ def moves(n: int, new: list[int]) -> Callable[[Any], None]:
         (lambda p: p["request"].update(factors={"u": 2}), "u-0 has 1 copies, not 2"),
     ],
 )
-def test_a_damaged_plan_is_seen(damage: Callable[[Any], Any], said: str) -> None:
+def test_a_damaged_plan_is_seen(damage: Callable[[Any], Any], message: str) -> None:
     plan = copy.deepcopy(PLAN)
     damage(plan)
-    assert any(said in text for text in problems(LAYOUT, plan)), problems(LAYOUT, plan)
+    assert any(message in text for text in problems(LAYOUT, plan)), problems(LAYOUT, plan)
 
 
 def test_a_crowded_rack_and_an_untouchable_topic_are_seen() -> None:

@@ -37,12 +37,12 @@ small = settings(max_examples=examples(60), deadline=None, suppress_health_check
 COUNT = Request(balance=("count",))
 
 
-def planned(found: Layout, request: Request) -> Any:
-    return plan_figures(found, validate_request(found, request)[0], propose(found, request))
+def planned(cluster: Layout, request: Request) -> Any:
+    return plan_figures(cluster, validate_request(cluster, request)[0], propose(cluster, request))
 
 
 @pytest.mark.parametrize(
-    ("request_", "said"),
+    ("request_", "message"),
     [
         (Request(drain=frozenset({0, 1, 2})), "no broker is left"),
         (Request(drain=frozenset({9})), "no broker with index 9"),
@@ -56,8 +56,8 @@ def planned(found: Layout, request: Request) -> Any:
         (Request(balance=("count",), tolerance={"count": -0.1}), "a tolerance of -0.1"),
     ],
 )
-def test_an_impossible_request_is_refused_with_the_reason(request_: Request, said: str) -> None:
-    with pytest.raises(UsageError, match=said) as caught:
+def test_an_impossible_request_is_refused_with_the_reason(request_: Request, message: str) -> None:
+    with pytest.raises(UsageError, match=message) as caught:
         propose(layout({"t": [[1, 2], [2, 3]]}), request_)
     assert caught.value.hint
 
@@ -65,13 +65,13 @@ def test_an_impossible_request_is_refused_with_the_reason(request_: Request, sai
 def test_few_partitions_in_question_are_planned_exactly_however_many_there_are(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS", 12)
     monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS_INDEPENDENT", 12)
-    found = layout({"a": [[1, 2], [2, 3], [3, 4], [4, 1]] * 5, "b": [[1, 2]] * 3}, brokers=[5])
+    cluster = layout({"a": [[1, 2], [2, 3], [3, 4], [4, 1]] * 5, "b": [[1, 2]] * 3}, brokers=[5])
     three_times_five = Request(factors={1: 3})
-    assert "flow" not in propose(found, three_times_five).method
+    assert "flow" not in propose(cluster, three_times_five).method
     monkeypatch.setattr("bdops.components.kafka.operations.planner.propose.EXACT_PAIRS_INDEPENDENT", 15)
-    assert "flow" in propose(found, three_times_five).method
-    assert propose(found, three_times_five).optimal
-    assert "flow" not in propose(found, replace(COUNT, factors={1: 3})).method, "all are in question"
+    assert "flow" in propose(cluster, three_times_five).method
+    assert propose(cluster, three_times_five).optimal
+    assert "flow" not in propose(cluster, replace(COUNT, factors={1: 3})).method, "all are in question"
 
 
 def test_the_second_plan_is_empty_where_the_first_falls_short() -> None:
@@ -80,18 +80,18 @@ def test_the_second_plan_is_empty_where_the_first_falls_short() -> None:
     # A few partitions are larger than whatever a broker may be off by.
     sizes[:6] = rng.integers(3_000, 9_000, 6)
     rows = rng.choice(5, 150, p=np.arange(1, 6) / 15)
-    found = layout({"t": [[int(b) + 1] for b in rows]}, sizes={"t": sizes.tolist()})
+    cluster = layout({"t": [[int(b) + 1] for b in rows]}, sizes={"t": sizes.tolist()})
     request = Request(balance=("bytes", "count", "leaders"), tolerance={"bytes": 0.02, "count": 0.05, "leaders": 0.05})
-    plan = propose(found, request)
+    plan = propose(cluster, request)
     assert plan.residual, "or this shows nothing"
-    after = replace(found, copies=plan.copies, leader=plan.copies[:, 0].copy())
+    after = replace(cluster, copies=plan.copies, leader=plan.copies[:, 0].copy())
     assert np.array_equal(propose(after, request).copies, plan.copies)
 
 
 def test_a_partition_without_a_live_copy_stays_and_is_named() -> None:
-    found = layout({"t": [[4], [1], [1], [1]]}, brokers=[2], dead=[4])
-    plan = propose(found, replace(COUNT, drain=frozenset({2})))
-    assert replicas_of(found, plan.copies)[0] == [4]
+    cluster = layout({"t": [[4], [1], [1], [1]]}, brokers=[2], dead=[4])
+    plan = propose(cluster, replace(COUNT, drain=frozenset({2})))
+    assert replicas_of(cluster, plan.copies)[0] == [4]
     assert any("t-0" in text for text in plan.residual)
 
 
@@ -108,14 +108,14 @@ def outside(got: PlanFigures) -> float:
 
 
 @small
-@given(found=layouts(most_brokers=5), data=st.data())
-def test_more_budget_never_makes_a_worse_plan(found: Layout, data: st.DataObject) -> None:
-    drain = frozenset({0}) if data.draw(st.booleans()) and (found.factors < len(found.nodes)).all() else frozenset()
+@given(cluster=layouts(most_brokers=5), data=st.data())
+def test_more_budget_never_makes_a_worse_plan(cluster: Layout, data: st.DataObject) -> None:
+    drain = frozenset({0}) if data.draw(st.booleans()) and (cluster.factors < len(cluster.nodes)).all() else frozenset()
     request = replace(COUNT, drain=drain)
-    whole = planned(found, request)
+    whole = planned(cluster, request)
     left, uneven = [], []
     for budget in range(whole.change.moved_copies + 1):
-        got = planned(found, replace(request, max_moves=budget))
+        got = planned(cluster, replace(request, max_moves=budget))
         assert got.change.moved_copies <= budget
         left.append(undone(got))
         if left[-1] == undone(whole):
@@ -127,8 +127,8 @@ def test_more_budget_never_makes_a_worse_plan(found: Layout, data: st.DataObject
 
 @pytest.mark.parametrize("budget", range(0, 21, 2))
 def test_a_budget_is_used_for_the_most_even_plan_that_it_affords(budget: int) -> None:
-    found = layout({"t": [[1], [2]] * 20}, brokers=[3, 4])
-    got = planned(found, replace(COUNT, max_moves=budget))
+    cluster = layout({"t": [[1], [2]] * 20}, brokers=[3, 4])
+    got = planned(cluster, replace(COUNT, max_moves=budget))
     assert got.change.moved_copies == budget
     assert got.imbalance(after=True) == pytest.approx((10 - budget / 2) / 10)
 
@@ -137,12 +137,12 @@ def test_a_budget_is_used_for_the_most_even_plan_that_it_affords(budget: int) ->
 def test_more_bytes_never_make_a_worse_plan_where_bytes_are_balanced(seed: int) -> None:
     random = np.random.default_rng(seed)
     rows = [random.choice(8, 2, replace=False, p=np.arange(8) / 28).tolist() for _ in range(400)]
-    found = layout({"t": rows}, sizes={"t": (random.pareto(1.5, 400) * 1000).astype(int).tolist()}, brokers=range(8))
+    cluster = layout({"t": rows}, sizes={"t": (random.pareto(1.5, 400) * 1000).astype(int).tolist()}, brokers=range(8))
     request = Request(balance=("bytes",))
-    whole = planned(found, request).change.moved_bytes
+    whole = planned(cluster, request).change.moved_bytes
     uneven = []
     for part in range(9):
-        got = planned(found, replace(request, max_move_bytes=whole * part // 8))
+        got = planned(cluster, replace(request, max_move_bytes=whole * part // 8))
         assert got.change.moved_bytes <= whole * part // 8
         uneven.append(got.imbalance(after=True))
     assert uneven == sorted(uneven, reverse=True)
@@ -150,27 +150,27 @@ def test_more_bytes_never_make_a_worse_plan_where_bytes_are_balanced(seed: int) 
     assert uneven[-1] < 0.08
 
 
-def undone(found: PlanFigures) -> int:
+def undone(plan: PlanFigures) -> int:
     """Copies on brokers to be drained, and those in excess in a rack."""
-    replicas = found.solution.copies
-    caps = row_caps(found.layout.factors, found.where.zone_sizes)
+    replicas = plan.solution.copies
+    caps = row_caps(plan.layout.factors, plan.where.zone_sizes)
     there = replicas >= 0
-    return int((found.where.leaving[replicas] & there).sum() + violations(replicas, found.where.zone, caps).sum())
+    return int((plan.where.leaving[replicas] & there).sum() + violations(replicas, plan.where.zone, caps).sum())
 
 
 @small
-@given(found=layouts(), budget=st.integers(0, 3000))
-def test_a_budget_of_bytes_is_kept_and_the_rows_stay_good(found: Layout, budget: int) -> None:
-    got = planned(found, replace(COUNT, max_move_bytes=budget))
+@given(cluster=layouts(), budget=st.integers(0, 3000))
+def test_a_budget_of_bytes_is_kept_and_the_rows_stay_good(cluster: Layout, budget: int) -> None:
+    got = planned(cluster, replace(COUNT, max_move_bytes=budget))
     assert got.change.moved_bytes <= budget
-    assert all(len(set(row)) == len(row) for row in replicas_of(found, got.solution.copies))
-    assert (np.sort((got.solution.copies >= 0).sum(axis=1)) == np.sort(found.factors)).all()
+    assert all(len(set(row)) == len(row) for row in replicas_of(cluster, got.solution.copies))
+    assert (np.sort((got.solution.copies >= 0).sum(axis=1)) == np.sort(cluster.factors)).all()
 
 
 @small
-@given(found=layouts())
-def test_a_frontier_has_no_point_that_another_one_beats(found: Layout) -> None:
-    points = frontier(found, COUNT, 5)
+@given(cluster=layouts())
+def test_a_frontier_has_no_point_that_another_one_beats(cluster: Layout) -> None:
+    points = frontier(cluster, COUNT, 5)
     assert points
     assert all(a.imbalance < b.imbalance and a.moved_bytes > b.moved_bytes for a, b in pairwise(points))
 
@@ -181,12 +181,12 @@ def test_a_frontier_of_nothing_is_refused() -> None:
 
 
 @small
-@given(found=layouts())
-def test_leaders_alone_move_no_replica(found: Layout) -> None:
-    plan = propose_leaders(found, Request())
-    change = changes(found, plan.copies)
+@given(cluster=layouts())
+def test_leaders_alone_move_no_replica(cluster: Layout) -> None:
+    plan = propose_leaders(cluster, Request())
+    change = changes(cluster, plan.copies)
     assert change.moved_copies == 0
-    led = [np.bincount(rows[:, 0], minlength=len(found.nodes)).max() for rows in (found.copies, plan.copies)]
+    led = [np.bincount(rows[:, 0], minlength=len(cluster.nodes)).max() for rows in (cluster.copies, plan.copies)]
     assert led[1] <= led[0]
 
 
@@ -229,18 +229,18 @@ def test_the_same_layout_gives_the_same_file_and_another_one_another_digest(tmp_
 
 
 def test_the_rollback_restores_the_layout(tmp_path: Path) -> None:
-    found = planned(EXAMPLE, COUNT)
-    rollback = write_reassignment(found, tmp_path / "moves.json")
+    plan = planned(EXAMPLE, COUNT)
+    rollback = write_reassignment(plan, tmp_path / "moves.json")
     assert rollback == tmp_path / "moves-rollback.json"
     there, back = (read_layout(p).layout for p in (tmp_path / "moves.json", rollback))
-    moves = list(partition_changes(found))
+    moves = list(partition_changes(plan))
     assert replicas_of(there) == [list(m.new) for m in moves]
     assert replicas_of(back) == [list(m.old) for m in moves]
     assert moves
 
 
 @pytest.mark.parametrize(
-    ("change", "said"),
+    ("change", "message"),
     [
         ({"component": "kafka"}, "not a bdops plan"),
         ({"version": 2}, "has format version 2"),
@@ -250,10 +250,10 @@ def test_the_rollback_restores_the_layout(tmp_path: Path) -> None:
         ({"brokers": [{"id": "1"}]}, r"at brokers\[0\]"),
     ],
 )
-def test_a_damaged_plan_is_refused(change: dict[str, Any], said: str, plan: PlanFile, tmp_path: Path) -> None:
+def test_a_damaged_plan_is_refused(change: dict[str, Any], message: str, plan: PlanFile, tmp_path: Path) -> None:
     content = json.loads((tmp_path / "plan.json").read_text()) | change
     (tmp_path / "plan.json").write_text(json.dumps(content))
-    with pytest.raises(ConfigError, match=said) as caught:
+    with pytest.raises(ConfigError, match=message) as caught:
         read_plan(tmp_path / "plan.json")
     assert caught.value.where == str(tmp_path / "plan.json")
 
@@ -271,16 +271,16 @@ def test_a_drain_is_given_as_the_reason(plan: PlanFile) -> None:
 
 
 def test_a_crowded_rack_a_full_broker_and_a_factor_are_given_as_reasons(tmp_path: Path) -> None:
-    def explained(found: Layout, request: Request, partition: str) -> str:
-        write_plan(planned(found, request), tmp_path / "p.json", command="")
+    def explained(cluster: Layout, request: Request, partition: str) -> str:
+        write_plan(planned(cluster, request), tmp_path / "p.json", command="")
         return " | ".join(row["why"] for row in reasons(read_plan(tmp_path / "p.json"), partition))
 
     assert "2 of its replicas are in rack r1, and the limit is 1" in explained(EXAMPLE, Request(), "a-0")
     full = layout({"t": [[1], [1], [1], [1]]}, brokers=[2], racks={1: "r1", 2: "r2"})
-    told = [explained(full, COUNT, f"t-{n}") for n in range(4)]
-    assert sum("broker 1 has 4 replicas, 2 replicas over its band" in text for text in told) == 2
-    assert not any("are in rack" in text for text in told)
-    assert sum("broker 2 has 0 replicas, 2 replicas below its band" in text for text in told) == 2
+    reported = [explained(full, COUNT, f"t-{n}") for n in range(4)]
+    assert sum("broker 1 has 4 replicas, 2 replicas over its band" in text for text in reported) == 2
+    assert not any("are in rack" in text for text in reported)
+    assert sum("broker 2 has 0 replicas, 2 replicas below its band" in text for text in reported) == 2
     assert "the replication factor goes from 1 to 2" in explained(full, Request(factors={0: 2}), "t-0")
     with_a_dead_one = layout({"t": [[1, 2]]}, dead=[2])
     assert "broker 2 is down" in explained(with_a_dead_one, Request(factors={0: 1}), "t-0")
@@ -293,12 +293,17 @@ def test_explain_handles_unchanged_partitions_and_invalid_names(plan: PlanFile) 
 
 
 def test_a_report_has_the_figures_before_and_after_of_brokers_and_racks() -> None:
-    found = planned(EXAMPLE, replace(COUNT, drain=frozenset({0})))
-    report = plan_report(found, rate_bytes_per_s=100, warnings=["sizes are guessed"], verbose=True)
+    plan = planned(EXAMPLE, replace(COUNT, drain=frozenset({0})))
+    report = plan_report(plan, rate_bytes_per_s=100, warnings=["sizes are guessed"], verbose=True)
     tables = {t.name: [dict(row) for row in t.rows] for t in report.tables}
-    assert report.facts["_moved_bytes"] == 1050 == figures_to_json(found)["lower_bound"]
-    one, four = tables["brokers"][0], tables["brokers"][3]
-    assert (one["state"], one["replicas_before"], one["replicas_after"], one["out_bytes"]) == ("draining", 5, 0, 1000)
+    assert report.facts["_moved_bytes"] == 1050 == figures_to_json(plan)["lower_bound"]
+    first, four = tables["brokers"][0], tables["brokers"][3]
+    assert (first["state"], first["replicas_before"], first["replicas_after"], first["out_bytes"]) == (
+        "draining",
+        5,
+        0,
+        1000,
+    )
     assert four["in_bytes"] == four["bytes_after"]
     assert sum(row["replicas_before"] for row in tables["racks"]) == 10
     assert report.facts["_expected_s"] == max(max(b["in_bytes"], b["out_bytes"]) for b in tables["brokers"]) / 100
@@ -307,6 +312,6 @@ def test_a_report_has_the_figures_before_and_after_of_brokers_and_racks() -> Non
     assert {"note": "sizes are guessed"} in tables["notes"]
 
 
-def test_a_plan_that_changes_nothing_says_so() -> None:
-    found = planned(layout({"t": [[1, 2], [2, 1]]}), COUNT)
-    assert "nothing to do" in plan_report(found).summary
+def test_a_plan_that_changes_nothing_reports_it() -> None:
+    plan = planned(layout({"t": [[1, 2], [2, 1]]}), COUNT)
+    assert "nothing to do" in plan_report(plan).summary

@@ -62,17 +62,17 @@ def planned(state: KafkaState, request: Request) -> PlanFigures:
     return plan_figures(layout, request, propose(layout, request))
 
 
-def peaks(found: PlanFigures) -> list[float]:
+def peaks(plan: PlanFigures) -> list[float]:
     """Return each broker's peak disk usage."""
-    return [float(p) for p in peak_bytes(found.layout, found.change) / found.layout.nodes.total_bytes]
+    return [float(p) for p in peak_bytes(plan.layout, plan.change) / plan.layout.nodes.total_bytes]
 
 
 @pytest.mark.parametrize("watermark", [0.85, 0.5])
 def test_a_new_broker_with_a_small_disk_gets_only_what_fits(watermark: float) -> None:
     state = cluster([[1, 2], [2, 1]] * 8, 50, {1: [(2000, 1200)], 2: [(2000, 1200)], 3: [(300, 299)]})
-    found = planned(state, Request(balance=("bytes",), watermark=watermark))
-    assert found.change.in_bytes[2] > 0
-    assert max(peaks(found)) <= watermark
+    plan = planned(state, Request(balance=("bytes",), watermark=watermark))
+    assert plan.change.in_bytes[2] > 0
+    assert max(peaks(plan)) <= watermark
 
 
 def test_a_drain_without_room_in_the_rack_is_refused() -> None:
@@ -107,23 +107,23 @@ def test_a_full_broker_that_prevents_even_counts_is_named() -> None:
 
 def test_count_balancing_stops_at_a_full_disk() -> None:
     state = cluster([[1, 2]] * 12, 50, {1: [(2000, 1200)], 2: [(2000, 1200)], 3: [(300, 299)]})
-    found = planned(state, Request(balance=("count",)))
-    assert found.after["count"][2] == 5
-    assert not found.solution.optimal
-    assert any("broker 3" in note for note in found.solution.residual)
-    assert max(peaks(found)) <= 0.85
+    plan = planned(state, Request(balance=("count",)))
+    assert plan.after["count"][2] == 5
+    assert not plan.solution.optimal
+    assert any("broker 3" in note for note in plan.solution.residual)
+    assert max(peaks(plan)) <= 0.85
 
 
 def test_the_reassignment_file_names_the_disk_with_room(tmp_path: Path) -> None:
     """Reported in cruise-control#1590."""
     disks = {1: [(4000, 3000)], 2: [(4000, 3000)], 3: [(1000, 60), (4000, 3990)]}
-    found = planned(cluster([[1, 2], [2, 1]] * 2, 200, disks), Request(drain=frozenset({0})))
-    write_reassignment(found, tmp_path / "moves.json")
+    plan = planned(cluster([[1, 2], [2, 1]] * 2, 200, disks), Request(drain=frozenset({0})))
+    write_reassignment(plan, tmp_path / "moves.json")
     moves = json.loads((tmp_path / "moves.json").read_text())["partitions"]
     assert len(moves) == 4
     for move in moves:
         assert move["log_dirs"] == ["/d1" if broker == 3 else "any" for broker in move["replicas"]]
-    rows = plan_report(found).tables[0].rows
+    rows = plan_report(plan).tables[0].rows
     assert [row["peak_used"] for row in rows] == [25.0, 25.0, 94.0]
 
 

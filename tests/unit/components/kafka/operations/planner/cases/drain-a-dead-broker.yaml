@@ -1,4 +1,4 @@
-# Its copies are made anew from those that live.
+# The replicas of a dead broker are copied from the live ones.
 state:
   brokers: {1: null, 2: null, 3: null, 4: {live: false}}
   topics:

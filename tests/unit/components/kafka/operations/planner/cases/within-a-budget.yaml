@@ -1,4 +1,4 @@
-# Half of what the even plan needs; the plan says what it does not reach.
+# Half of the budget that an even result needs. The plan notes what it does not achieve.
 state:
   brokers: {1: null, 2: null, 3: null, 4: null}
   topics:

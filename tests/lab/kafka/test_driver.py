@@ -1,4 +1,4 @@
-"""Kafka's side of a job on a real cluster: leaderships and the borrowed order, leftovers, and what it reads."""
+"""The Kafka driver on a real cluster: leadership moves, replica order overrides, stale throttles and reads."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ Ledger = dict[tuple[str, str], tuple[Override, set[str]]]
 
 @dataclass
 class Context:
-    """One step's view of a ledger in memory that does what the engine's does: core.actor.ActContext."""
+    """One step's view of a ledger in memory that does what the engine's does: core.driver.ActContext."""
 
-    actor: KafkaDriver
+    driver: KafkaDriver
     ledger: Ledger
     holder: str
     timeout_s: float = CALL_S
@@ -57,7 +57,7 @@ class Context:
         borrowed, holders = self.ledger[object, key]
         holders.discard(self.holder)
         if not holders:
-            self.actor.restore(borrowed)
+            self.driver.restore(borrowed)
             del self.ledger[object, key]
 
 
@@ -68,14 +68,14 @@ def step(lab: Lab, host: str) -> Step:
     )
 
 
-def done(actor: KafkaDriver, of: Step, act: str) -> bool:
-    progress = actor.act(of, act).progress
+def done(driver: KafkaDriver, of: Step, action: str) -> bool:
+    progress = driver.act(of, action).progress
     assert progress is not None
-    return progress(actor.read(timeout_s=CALL_S), of, {}).done
+    return progress(driver.read(timeout_s=CALL_S), of, {}).done
 
 
 @pytest.fixture
-def actor(lab: Lab) -> KafkaDriver:
+def driver(lab: Lab) -> KafkaDriver:
     return KafkaDriver(lab.deployment("kafka"))
 
 
@@ -97,62 +97,62 @@ def layout(lab: Lab) -> dict[str, tuple[tuple[int, ...], int | None]]:
 
 
 def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
-    lab: Lab, actor: KafkaDriver, topic: str, eventually: Callable[..., Any]
+    lab: Lab, driver: KafkaDriver, topic: str, eventually: Callable[..., Any]
 ) -> None:
-    before, ledger, one = layout(lab), dict[Any, Any](), step(lab, "node4")
-    context = Context(actor, ledger, one.id)
-    actor.act(one, restart.MOVE_LEADERS).perform(one, context)
-    eventually(lambda: done(actor, one, restart.MOVE_LEADERS), 10)
+    before, ledger, move_step = layout(lab), dict[Any, Any](), step(lab, "node4")
+    context = Context(driver, ledger, move_step.id)
+    driver.act(move_step, restart.MOVE_LEADERS).perform(move_step, context)
+    eventually(lambda: done(driver, move_step, restart.MOVE_LEADERS), 10)
     moved = partitions(lab)
     assert all(p.leader != 4 for p in moved.values())
     for name, p in moved.items():
         assert sorted(p.replicas) == sorted(before[name][0]), name
         assert sorted(p.isr) == sorted(p.replicas), "nothing was copied, nothing left the in-sync set"
-    ((loan, _),) = ledger.values()
-    assert json.loads(loan.previous)[f"{topic}-0"] == LISTS[0]
-    # Again, as a job does that was killed right here: nothing is borrowed twice.
-    actor.act(one, restart.MOVE_LEADERS).perform(one, context)
+    ((override, _),) = ledger.values()
+    assert json.loads(override.previous)[f"{topic}-0"] == LISTS[0]
+    # Repeat the step, as a job killed here would. Nothing is overridden twice.
+    driver.act(move_step, restart.MOVE_LEADERS).perform(move_step, context)
     assert len(ledger) == 1
     # Another process takes over.
     other = KafkaDriver(lab.deployment("kafka"))
-    assert other.act(one, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
-    other.act(one, restart.ELECT_PREFERRED).perform(one, Context(other, ledger, one.id))
-    eventually(lambda: done(other, one, restart.ELECT_PREFERRED), 10)
+    assert other.act(move_step, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
+    other.act(move_step, restart.ELECT_PREFERRED).perform(move_step, Context(other, ledger, move_step.id))
+    eventually(lambda: done(other, move_step, restart.ELECT_PREFERRED), 10)
     assert ledger == {}
     eventually(lambda: layout(lab) == before, 10)
 
 
 @pytest.mark.parametrize("first_back", [0, 1])
 def test_overlapping_replica_order_overrides_are_restored_in_any_order(
-    lab: Lab, actor: KafkaDriver, topic: str, first_back: int, eventually: Callable[..., Any]
+    lab: Lab, driver: KafkaDriver, topic: str, first_back: int, eventually: Callable[..., Any]
 ) -> None:
     before, ledger = layout(lab), dict[Any, Any]()
     steps = [step(lab, "node4"), step(lab, "node1")]
-    contexts = [Context(actor, ledger, s.id) for s in steps]
-    for one, context in zip(steps, contexts, strict=True):
-        actor.act(one, restart.MOVE_LEADERS).perform(one, context)
-        eventually(lambda s=one: done(actor, s, restart.MOVE_LEADERS), 10)
+    contexts = [Context(driver, ledger, s.id) for s in steps]
+    for move_step, context in zip(steps, contexts, strict=True):
+        driver.act(move_step, restart.MOVE_LEADERS).perform(move_step, context)
+        eventually(lambda s=move_step: done(driver, s, restart.MOVE_LEADERS), 10)
     leading = {p.leader for p in partitions(lab).values()}
     assert not leading & {1, 4}
-    lent = [set(json.loads(loan.previous)) for loan, _ in ledger.values()]
+    lent = [set(json.loads(override.previous)) for override, _ in ledger.values()]
     assert not lent[0] & lent[1], "a partition is borrowed once"
     for n in (first_back, 1 - first_back):
-        actor.act(steps[n], restart.ELECT_PREFERRED).perform(steps[n], contexts[n])
+        driver.act(steps[n], restart.ELECT_PREFERRED).perform(steps[n], contexts[n])
     assert ledger == {}
     kafka_client.elect_preferred(lab)
     eventually(lambda: layout(lab) == before, 10)
 
 
-def test_what_somebody_moved_or_deleted_meanwhile_is_left_alone(lab: Lab, actor: KafkaDriver, topic: str) -> None:
+def test_what_somebody_moved_or_deleted_meanwhile_is_left_alone(lab: Lab, driver: KafkaDriver, topic: str) -> None:
     kafka_client.reassign(lab, {f"{topic}-0": [4, 1, 3]})
     kafka_client.wait_state(lab, "it to be moved", ["reassignments"], lambda s: s.reassignments == ())
     orders = {f"{topic}-0": LISTS[0], f"{topic}-1": [1, 2, 4], "gone-0": [1, 2, 3]}
     borrowed = Override(component="kafka", object="x", key="replicas/0", previous=json.dumps(orders), value="{}")
-    actor.restore(borrowed)
-    actor.restore(borrowed)
-    found = partitions(lab)
-    assert found[f"{topic}-0"].replicas == (4, 1, 3)
-    assert found[f"{topic}-1"].replicas == (1, 2, 4)
+    driver.restore(borrowed)
+    driver.restore(borrowed)
+    result = partitions(lab)
+    assert result[f"{topic}-0"].replicas == (4, 1, 3)
+    assert result[f"{topic}-1"].replicas == (1, 2, 4)
 
 
 def test_leaders_are_elected_where_they_are_off_their_preferred_replica(
@@ -190,45 +190,45 @@ def test_a_broker_gives_all_its_leaderships_away_permanently(
     eventually(lambda: layout(lab) == before, 15)
 
 
-def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, actor: KafkaDriver) -> None:
+def test_throttles_that_somebody_left_are_found_and_removed(lab: Lab, driver: KafkaDriver) -> None:
     rate, replicas = "leader.replication.throttled.rate", "leader.replication.throttled.replicas"
     kafka_client.set_configs(lab, "broker", "4", {rate: "1000000"})
     kafka_client.set_configs(lab, "topic", "orders", {replicas: "*"})
     try:
-        found = {(x.object, x.key): x for x in actor.stale_settings(actor.read(timeout_s=CALL_S))}
-        assert set(found) == {("broker 4 (node4)", rate), ("topic orders", replicas)}
-        assert all(x.fixable for x in found.values())
-        for leftover in found.values():
-            actor.clear(leftover)
-        assert actor.stale_settings(actor.read(timeout_s=CALL_S)) == ()
+        parsed = {(x.object, x.key): x for x in driver.stale_settings(driver.read(timeout_s=CALL_S))}
+        assert set(parsed) == {("broker 4 (node4)", rate), ("topic orders", replicas)}
+        assert all(x.fixable for x in parsed.values())
+        for stale in parsed.values():
+            driver.clear(stale)
+        assert driver.stale_settings(driver.read(timeout_s=CALL_S)) == ()
     finally:
         kafka_client.set_configs(lab, "broker", "4", {rate: None})
         kafka_client.set_configs(lab, "topic", "orders", {replicas: None})
 
 
-def test_a_jobs_state_read_is_fast_and_has_the_gates_fields(lab: Lab, actor: KafkaDriver) -> None:
+def test_a_jobs_state_read_is_fast_and_has_the_gates_fields(lab: Lab, driver: KafkaDriver) -> None:
     kafka_client.await_in_sync(lab)
     began = time.monotonic()
-    state = actor.read(timeout_s=CALL_S)
+    state = driver.read(timeout_s=CALL_S)
     took_s = time.monotonic() - began
     assert state.unread == {}
     assert [(v.broker, v.error) for v in state.volumes or ()] == [(n, None) for n in (1, 2, 3, 4) for _ in range(2)]
     assert took_s < 5
-    assert actor.down(state) == {}
+    assert driver.down(state) == {}
 
 
 @pytest.mark.thorough  # tests/faults/test_kill.py does both to a broker
-def test_a_closed_port_differs_from_a_server_that_is_silent(lab: Lab, actor: KafkaDriver) -> None:
+def test_a_closed_port_differs_from_a_server_that_is_silent(lab: Lab, driver: KafkaDriver) -> None:
     name = f"{lab.name}/kafka/node4"
     kafka_client.await_in_sync(lab)
     lab.pause(kafka.PROGRAM, "node4")
     try:
-        paused = actor.read(timeout_s=CALL_S)
+        paused = driver.read(timeout_s=CALL_S)
     finally:
         lab.resume(kafka.PROGRAM, "node4")
     lab.kill(kafka.PROGRAM, "node4")
     try:
-        dead = actor.read(timeout_s=CALL_S)
+        dead = driver.read(timeout_s=CALL_S)
     finally:
         lab.start(kafka.PROGRAM, "node4")
         kafka_client.await_in_sync(lab, 120)
@@ -236,20 +236,20 @@ def test_a_closed_port_differs_from_a_server_that_is_silent(lab: Lab, actor: Kaf
         (server,) = (s for s in state.servers or () if s.name == name)
         assert server.error
         assert server.refused is refused
-        assert set(actor.down(state)) == {name}
+        assert set(driver.down(state)) == {name}
 
 
 def test_how_long_records_wait_for_a_follower_is_seen_without_producing(
-    lab: Lab, actor: KafkaDriver, topic: str
+    lab: Lab, driver: KafkaDriver, topic: str
 ) -> None:
     led = sample_partitions(kafka_client.state_of(lab, "topics"), [1])
-    mine = {1: tuple(n for n in led[1] if n.startswith(topic))}
-    assert mine[1]
+    own = {1: tuple(n for n in led[1] if n.startswith(topic))}
+    assert own[1]
 
     def delay_s() -> float:
-        found = replication_delay_s(actor._with_connection, mine)
-        assert found is not None
-        return found
+        result = replication_delay_s(driver._with_connection, own)
+        assert result is not None
+        return result
 
     usual_s = delay_s()
     assert usual_s < MAX_DELAY_S / 2
@@ -258,7 +258,7 @@ def test_how_long_records_wait_for_a_follower_is_seen_without_producing(
         client.partitions_for(topic)
         lab.pause(kafka.PROGRAM, "node4")
         try:
-            for name in mine[1]:
+            for name in own[1]:
                 client.send(topic, b"x", partition=int(name.rpartition("-")[2]))
             client.flush(timeout=20)
             # It is in sync for two rounds of the three, or nearly.
