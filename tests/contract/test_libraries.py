@@ -47,5 +47,5 @@ def test_a_new_broker_gets_its_share_of_the_replicas(tmp_path: Path) -> None:
 
 
 def test_a_cluster_that_is_balanced_by_bytes_needs_no_move(tmp_path: Path) -> None:
-    argv = ("kafka", "rebalance", "--state", "tests/unit/components/kafka/data/healthy.json", "--balance", "size")
+    argv = ("kafka", "rebalance", "--state", "tests/unit/components/kafka/data/healthy.json", "--balance", "bytes")
     assert "0 replicas, 0 B" in python("-m", "bdops", *argv, home=tmp_path).stdout
