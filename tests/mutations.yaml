@@ -421,7 +421,7 @@ The journal:
 - file: bdops/jobs/state.py
   function: JobState._restore
   change: after a pause a setting is not overridden again
-  old: step.verified.discard(entry.acts.get(holder, ""))
+  old: step.verified.discard(entry.actions.get(holder, ""))
   new: pass
   test: tests/unit/jobs/test_state.py::test_an_override_is_repeated_after_a_pause_before_the_stop
 

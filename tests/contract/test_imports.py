@@ -142,7 +142,9 @@ def test_no_test_imports_another_test_module() -> None:
 
 def test_the_placement_solver_names_no_system() -> None:
     """Only the docstring of `bdops/placement/__init__.py` maps the solver's terms to those of the systems."""
-    system_term = re.compile(r"kafka|broker|(?<!arg)partition|replica|topic|rack|log.?dir|min\.insync", re.IGNORECASE)
+    system_term = re.compile(
+        r"kafka|broker|(?<!arg)partition|replica|topic|(?<!backt)rack|log.?dir|min\.insync", re.IGNORECASE
+    )
     for path in (*(SOURCE / "placement").glob("*.py"), *(TESTS / "unit/placement").glob("*.py")):
         if path != SOURCE / "placement/__init__.py":
             for number, line in enumerate(path.read_text().splitlines(), 1):

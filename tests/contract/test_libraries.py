@@ -34,7 +34,7 @@ def test_the_example_of_the_readme_names_the_broker_that_is_down(tmp_path: Path)
     example = "bdops why KAFKA_AT_MIN_ISR --state examples/kafka-broker-down.json"
     assert example in (ROOT / "README.md").read_text()
     output = python("-m", *example.split(), home=tmp_path).stdout
-    assert "KAFKA_SERVER_UNREACHABLE prod/kafka/node4" in output
+    assert "node4 [KAFKA_SERVER_UNREACHABLE]" in output
 
 
 def test_a_new_broker_gets_its_share_of_the_replicas(tmp_path: Path) -> None:

@@ -100,8 +100,8 @@ def test_a_plan_has_its_digest_and_a_job_its_proofs(pages: dict[str, Path]) -> N
         "1 of 4 steps done",
         "safety check passed before restart",
         "verified restart",
-        "still in force",
-        "not begun",
+        "still active",
+        "not started",
     ):
         assert text in words_of(pages["hostile-job"])
 

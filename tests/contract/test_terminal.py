@@ -7,6 +7,7 @@ import re
 import socket
 import sys
 from collections.abc import Iterator
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +24,7 @@ from tests.support import captures
 from tests.support.captures import STATES, printed, screen
 from tests.support.cli import bdops, environment
 from tests.support.command_tree import leaf_commands
+from tests.support.sample_states import states
 
 COMMANDS = {path.removeprefix("bdops "): command for path, command in leaf_commands().items()}
 OF_CHANGES = {"--yes", "--dry-run", "--reason", "--alone"}
@@ -99,9 +101,9 @@ def test_tab_offers_something_for_every_argument(tmp_path: Path, monkeypatch: py
 
 
 def test_tab_offers_the_groups_and_columns_that_a_table_has_shown(tmp_path: Path) -> None:
-    printed(["kafka", "groups", "--state", str(STATES / "kafka-one-partition-of-a-group-stuck.json")], tmp_path, 80)
+    printed(["kafka", "groups", "--state", str(STATES / "kafka/data/group_stalled.json")], tmp_path, 80)
     tree, names = json.loads(TREE.read_text()), Names(lambda: tmp_path / "state")
-    assert complete(tree, ["kafka", "groups", "--group"], "", names)[1] == [("kvconsumer", "group")]
+    assert complete(tree, ["kafka", "groups", "--group"], "", names)[1] == [("billing", "group")]
     assert complete(tree, ["kafka", "groups", "--columns"], "group,la", names)[1] == [("group,lag", "")]
 
 
@@ -115,7 +117,11 @@ _COMMAND = re.compile(r"\S*`[^`\n]*`\S*|(?<=[:;] )bdops [^;\n]*")
 @pytest.mark.parametrize("name", FROM_STATES)
 def test_no_word_is_broken_or_lost_at_80_columns(name: str, tmp_path: Path) -> None:
     component = name.split()[0] if " " in name else "kafka"
-    for state in sorted(STATES.glob(f"{component}-*.json"))[::8]:
+    samples = [data for data, _ in islice(states(component, odd=False), 0, 24, 8)]
+    assert samples
+    state = tmp_path / "sample.json"
+    for number, data in enumerate(samples):
+        state.write_text(json.dumps(data))
         argv = [*name.split(), "--state", str(state), "-v", *(["--max"] if name.endswith("can-stop") else [])]
         piped = printed(argv, tmp_path, None)
         on_screen = "\n".join(screen(printed(argv, tmp_path, 80), 80)).lower()
@@ -123,7 +129,7 @@ def test_no_word_is_broken_or_lost_at_80_columns(name: str, tmp_path: Path) -> N
         words = _WORD.findall(_COMMAND.sub(lambda match: " " if len(match[0]) > 70 else match[0], piped))
         # Titles are upper case, and those of empty columns are omitted.
         ids = {word.lower() for word in words if len(word) <= 70 and (not word.isupper() or _CODE.match(word))}
-        assert not [word for word in ids - {"-"} if word not in on_screen], state.name
+        assert not [word for word in ids - {"-"} if word not in on_screen], f"sample {number}"
 
 
 def test_the_captures_in_the_docs_are_what_bdops_prints() -> None:

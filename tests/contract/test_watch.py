@@ -181,9 +181,9 @@ def test_changes_lists_the_job_its_user_and_unavailable_sources(home: Path) -> N
     for expected in (
         "prod zk restart: began (by ops, job 20260301-zk-restart-abc)",
         "was killed after this",
-        "prod/zk, prod/host: no run was recorded",
-        "prod/zk: restarts are not known",
-        "not all could be read now",
-        "Jobs of other users or other machines are not here",
+        "prod/zk, prod/host: no run is recorded",
+        "prod/zk: restarts are unknown",
+        "some data could not be collected",
+        "Jobs of other users and machines are missing",
     ):
         assert expected in done.stdout

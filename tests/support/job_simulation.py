@@ -8,7 +8,7 @@ from __future__ import annotations
 import itertools
 import os
 from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
@@ -27,6 +27,7 @@ from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.journal import Event, Journal
 from bdops.jobs.run import Run
 from bdops.jobs.state import replay
+from bdops.jobs.store import Job, JobStore
 from bdops.plugin.driver import (
     DONE,
     Action,
@@ -319,3 +320,26 @@ def run_of(world: World, plan: Plan, journal: Journal, control: Control | None =
         instances={name: instance_of(name) for name in world.names},
         control=control or Control(),
     )
+
+
+THREE = ["sim/sim/a", "sim/sim/b", "sim/sim/c"]
+
+
+def is_good(world: World) -> None:
+    """Assert that each server restarted once, the quorum held, and the setting was restored."""
+    assert set(world.starts.values()) == {1}, world.starts
+    assert world.fewest_up >= len(world.names) // 2 + 1
+    assert world.setting == "all"
+    assert world.serving == set(world.names)
+
+
+def begun(store: JobStore, plan: Plan, *, done: int, end: str | None = "paused") -> Job:
+    job = store.create(plan)
+    with closing(Journal(job.journal_path)) as journal:
+        journal.append("started", by="ops")
+        for step in plan.steps[:done]:
+            journal.append("step_started", step=step.id)
+            journal.append("step_done", step=step.id, instance=step.instance)
+        if end:
+            journal.append(end, why="paused after as many instances as were asked for" if end == "paused" else None)
+    return job

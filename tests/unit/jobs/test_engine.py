@@ -24,12 +24,21 @@ from bdops.jobs.run import Context
 from bdops.jobs.state import replay
 from bdops.plugin.driver import Ticket
 from bdops.render.jobs import JobProgress
-from tests.support.job_simulation import SimDriver, SimLease, World, carry_out, plan_of, run_of, simulated_services
+from tests.support.job_simulation import (
+    THREE,
+    SimDriver,
+    SimLease,
+    World,
+    carry_out,
+    is_good,
+    plan_of,
+    run_of,
+    simulated_services,
+)
 
 # The threads of a killed process end silently.
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
 
-THREE = ["sim/sim/a", "sim/sim/b", "sim/sim/c"]
 FIVE = [*THREE, "sim/sim/d", "sim/sim/e"]
 
 
@@ -43,14 +52,6 @@ class LostLease(SimLease):
         self.good_for -= 1
         if self.good_for < 0:
             raise LeaseLost("somebody else has it")
-
-
-def is_good(world: World) -> None:
-    """Assert that each server restarted once, the quorum held, and the setting was restored."""
-    assert set(world.starts.values()) == {1}, world.starts
-    assert world.fewest_up >= len(world.names) // 2 + 1
-    assert world.setting == "all"
-    assert world.serving == set(world.names)
 
 
 def test_a_restart_goes_wave_by_wave_with_the_leader_last(tmp_path: Path) -> None:

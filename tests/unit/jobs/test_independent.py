@@ -19,8 +19,8 @@ from bdops.jobs.control import Paused
 from bdops.jobs.executor import Limits
 from bdops.jobs.planning import Options, Part, make_plan
 from bdops.plugin.driver import Action, ActionContext
+from tests.support.job_inventory import Taken, world
 from tests.support.job_simulation import SimDriver, World
-from tests.unit.jobs.test_windows import Taken, world
 
 __all__ = ["world"]
 

@@ -26,8 +26,7 @@ from bdops.jobs.playbook import OperationResult, PlaybookDriver
 from bdops.jobs.run import Run
 from bdops.jobs.state import JobState, replay
 from bdops.jobs.store import JobStore
-from tests.support.job_simulation import Killed, SimDriver, SimLease, World, plan_of, simulated_services
-from tests.unit.jobs.test_engine import THREE, is_good
+from tests.support.job_simulation import THREE, Killed, SimDriver, SimLease, World, is_good, plan_of, simulated_services
 
 pytestmark = pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
 

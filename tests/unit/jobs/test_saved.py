@@ -24,8 +24,7 @@ from bdops.jobs.saved import new_reasons, require_unused, revalidate, save_plan,
 from bdops.jobs.store import JobStore
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.managers import ServiceStatus
-from tests.support.job_simulation import SimDriver, World, identity, instance_of, plan_of
-from tests.unit.jobs.test_unfinished import begun
+from tests.support.job_simulation import SimDriver, World, begun, identity, instance_of, plan_of
 
 NAMES = [f"sim/sim/n{n}" for n in range(1, 6)]
 

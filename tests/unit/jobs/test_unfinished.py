@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from contextlib import closing
 from pathlib import Path
 
 import pytest
 
 from bdops.core.plan import Plan, Step
-from bdops.jobs.journal import Journal
-from bdops.jobs.store import Job, JobStore
+from bdops.jobs.store import JobStore
 from bdops.jobs.unfinished import same_work, unfinished_jobs
 from bdops.render.plans import plan_report
+from tests.support.job_simulation import begun
 
 NODES = ("prod/kafka/node1", "prod/kafka/node2", "prod/kafka/node3")
 
@@ -20,18 +19,6 @@ def plan(command: str = "kafka restart", cluster: str = "prod", nodes: tuple[str
     steps = (Step(id=f"{n}", component="kafka", name=i, instance=i, acts=("restart",)) for n, i in enumerate(nodes))
     waves = tuple((step,) for step in steps)
     return Plan(command=command, cluster=cluster, made_at="2026-03-01T12:00:00+00:00", by="ops", waves=waves)
-
-
-def begun(store: JobStore, plan: Plan, *, done: int, end: str | None = "paused") -> Job:
-    job = store.create(plan)
-    with closing(Journal(job.journal_path)) as journal:
-        journal.append("started", by="ops")
-        for step in plan.steps[:done]:
-            journal.append("step_started", step=step.id)
-            journal.append("step_done", step=step.id, instance=step.instance)
-        if end:
-            journal.append(end, why="paused after as many instances as were asked for" if end == "paused" else None)
-    return job
 
 
 @pytest.fixture

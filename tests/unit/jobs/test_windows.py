@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import json
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -25,24 +22,12 @@ from bdops.jobs.executor import Limits
 from bdops.jobs.journal import Journal
 from bdops.jobs.launch import Site
 from bdops.jobs.planning import Planned, fingerprint
-from bdops.plugin.job_marker import LeaseOwner
-from tests.support.job_simulation import SimDriver, World, plan_of, simulated_services
+from tests.support.job_inventory import NAMES, Taken, world
+from tests.support.job_simulation import SimDriver, World, plan_of
 
-NAMES = [f"sim/zk/node{n}" for n in (1, 2, 3)]
+__all__ = ["world"]
+
 HOUR_S = 3600
-
-
-@pytest.fixture
-def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[World]:
-    """Three servers on hosts at whose SSH port nothing listens."""
-    hosts = {f"node{n}": {"address": f"127.0.0.{n}"} for n in (1, 2, 3)}
-    sim = {"ssh": {"port": 1}, "hosts": hosts, "components": {"zk": {"hosts": "*", "service": {"unit": "zk"}}}}
-    (tmp_path / "inventory.yaml").write_text(json.dumps({"version": 1, "clusters": {"sim": sim}}))
-    monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path / "state"))
-    monkeypatch.setenv("BDOPS_INVENTORY", str(tmp_path / "inventory.yaml"))
-    with simulated_services(simulated := World(NAMES)):
-        yield simulated
 
 
 def planned(world: World, site: Site) -> Plan:
@@ -118,19 +103,6 @@ def test_without_ssh_a_job_needs_alone(world: World) -> None:
     assert (set(world.starts.values()), list(store().jobs())) == ({0}, [])
     restart(SimDriver(world), Session(yes=True, alone=True))
     assert set(world.starts.values()) == {1}
-
-
-class Taken:
-    """A job marker that another job holds."""
-
-    def holder(self) -> LeaseOwner:
-        return LeaseOwner(job="other", command="zk restart", by="bob")
-
-    def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner:
-        return self.holder()
-
-    def clear(self) -> None:
-        return None
 
 
 def test_alone_does_not_override_another_jobs_lease(world: World) -> None:

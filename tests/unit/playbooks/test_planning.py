@@ -8,25 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from bdops.core.plan import Target
 from bdops.core.playbook_step import PlaybookArguments
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import ConfigError, UsageError
-from bdops.playbooks.planning import MAX_STEPS, ClusterContext, plan_targets, playbook_help, ready, resolve_parameters
-from tests.support.playbooks import OPERATIONS, read
-
-HEAD = "version: 1\nhelp: |\n  What it is for.\n"
-AROUND = ClusterContext(
-    cluster="prod",
-    components=("zk",),
-    hosts=lambda selector: [{"name": f"{selector}-{n}", "rack": "r1"} for n in (1, 2)],
-    instances=lambda selector: [{"name": f"prod/zk/{selector}", "host": selector}],
-)
-
-
-def planned(folder: Path, text: str, *given: str, around: ClusterContext = AROUND) -> tuple[Target, ...]:
-    book = read(folder, HEAD + text)
-    return plan_targets(book, resolve_parameters(book, given), around, OPERATIONS)
+from bdops.playbooks.planning import MAX_STEPS, ClusterContext, playbook_help, ready, resolve_parameters
+from tests.support.playbooks import AROUND, HEAD, planned, read
 
 
 def test_a_loop_yields_one_step_per_host(tmp_path: Path) -> None:

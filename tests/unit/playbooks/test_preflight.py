@@ -20,8 +20,8 @@ from bdops.playbooks.load import load_playbook
 from bdops.playbooks.planning import ClusterContext, first_questions, plan_targets, resolve_parameters
 from bdops.storage.resources import shipped_playbooks
 from tests.support.cli import bdops, environment
+from tests.support.playbooks import planned
 from tests.support.sshd import own_address, running_sshd
-from tests.unit.playbooks.test_planning import planned
 
 
 @pytest.mark.parametrize(
