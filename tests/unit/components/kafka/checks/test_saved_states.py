@@ -197,7 +197,7 @@ def test_a_replica_that_is_still_being_added_is_not_missing() -> None:
 def test_a_throttle_names_its_entity_key_and_value() -> None:
     findings = {f.object: f.detail for f in results("throttle_left")["KAFKA_THROTTLE_LEFT"].objects}
     assert findings["broker 3 (node3) leader.replication.throttled.rate"].startswith("throttle set to 1000000 B/s")
-    assert findings["topic orders leader.replication.throttled.replicas"] == "is 0:1,0:2"
+    assert findings["topic orders leader.replication.throttled.replicas"] == "throttle set to 0:1,0:2"
 
 
 def test_a_stalled_reassignment_reports_for_how_long_nothing_was_copied() -> None:
