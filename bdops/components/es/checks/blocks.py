@@ -73,7 +73,7 @@ def _evaluate_cluster(state: EsState) -> Iterator[Finding]:
 
 
 def _evaluate_read_only(state: EsState) -> Iterator[Finding]:
-    flooded = _nodes_over(state, ("flood_stage",)) or set()
+    flooded = _nodes_over(state, ["flood_stage"]) or set()
     for index in state.indices or ():
         if _FLOOD_BLOCK in index.blocks:
             nodes = sorted(flooded.intersection(shard.node for shard in shards_by_index(state).get(index.name, ())))
