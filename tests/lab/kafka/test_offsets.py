@@ -53,7 +53,7 @@ def test_a_group_reads_again_from_a_time_on_and_an_undo_reverts_it(
     kafka_load.fill(lab, TOPIC, [0], 3)
     with kafka_client.member(lab, group, TOPIC):
         refused = bdops("kafka", "reset-offsets", group, "--to", "earliest", "--yes")
-        assert (refused.returncode, "stop its clients first" in refused.stderr) == (5, True), refused.stderr
+        assert (refused.returncode, "Stop its clients" in refused.stderr) == (5, True), refused.stderr
     eventually(lambda: bdops("kafka", "reset-offsets", group, "--to", between, "--dry-run").returncode == 0, 60)
 
     done = bdops("kafka", "reset-offsets", group, "--to", between, "--yes", "-o", "json")
