@@ -124,13 +124,13 @@ class TestActs:
         script = f"echo ran >>{tmp_path}/log; while [ ! -e {tmp_path}/go ]; do sleep 0.05; done; exit 4"
         program = f"""
 from bdops.core.model import Host, Ssh
-from bdops.transport.detached import start_act, wait_act
+from bdops.transport.detached import start_detached, wait_detached
 from bdops.transport.ssh.pool import SshPool
 host = {host!r}
 with SshPool([host]) as pool:
-    start_act(pool, host, {act!r}, ["sh", "-c", {script!r}], timeout_s=20)
+    start_detached(pool, host, {act!r}, ["sh", "-c", {script!r}], timeout_s=20)
     print("started", flush=True)
-    wait_act(pool, host, {act!r}, timeout_s=60)
+    wait_detached(pool, host, {act!r}, timeout_s=60)
 """
         child = subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE, text=True)
         assert child.stdout

@@ -247,7 +247,7 @@ def _assemble_servers(request: Request, results: Collected) -> HdfsState:
 
 
 def _add_cluster_results(state: HdfsState, request: Request, results: Collected) -> HdfsState:
-    names = [name for name in ("images", "block_pools") if name in request.wanted]
+    names: list[str] = [name for name in ("images", "block_pools") if name in request.wanted]
     fields: dict[str, Any] = {name: results.values.get(name) for name in names}
     if "routers" in request.wanted:
         fields["routers"] = tuple(
