@@ -183,7 +183,9 @@ class _Speed:
 def _check_speed(hive: Hive, ctx: QueryContext, prove_within_bytes: int | None) -> _Speed:
     guesses = list(lookups.unused_indexes(ctx))
     flaws = [*examine.findings(hive, ctx), *guesses]
-    proofs, counted, not_proved = {}, [], None
+    proofs: dict[int, Proof] = {}
+    counted: list[Problem | str] = []
+    not_proved = None
     if prove_within_bytes is not None and prove.needs_a_run(ctx, flaws):
         proofs, counted, not_proved = _run_proofs(hive, ctx, flaws, prove_within_bytes)
     proved = {n for n, proof in proofs.items() if proof.verdict == "proved"}

@@ -47,6 +47,7 @@ def analyze_batch(
     if a proof could crash HiveServer2.
     """
     database = request.database.lower()
+    failed: dict[str, str]
     if request.script:
         given, failed = _parse(request.script, request), {}
     else:

@@ -53,7 +53,8 @@ def report(batch: BatchResult) -> Report:
 
 
 def _status(batch: BatchResult, whole: Growth | None, *, has_findings: bool) -> Status:
-    if batch.failed or any(item.not_proved for item in (*batch.analyses, *batch.changes)):
+    unproved = any(item.not_proved for item in batch.analyses) or any(item.not_proved for item in batch.changes)
+    if batch.failed or unproved:
         return "unknown"
     has_grown = whole is not None and (whole.is_much or any(pair.has_grown(whole) for pair in batch.pairs))
     is_wrong = any(advice.has_other_rows or advice.is_refused for advice in batch.analyses)

@@ -162,6 +162,7 @@ def check_metastore_latency(state: HiveState, limits: Limits) -> Verdict | None:
     if not timed:
         return None
     (slowest, slowest_ms), fastest_ms = max(timed, key=lambda pair: pair[1]), min(ms for _, ms in timed)
+    advice: list[Advice | None]
     if limit.severity(5 * fastest_ms) is Severity.OK:
         advice = [Advice("hive.metastore.only_one_slow")]
     else:

@@ -212,9 +212,11 @@ def _slow_metadata(queries: Sequence[Query]) -> Iterator[Advice]:
 
 def check_failing(state: HiveState, limits: Limits) -> Verdict | None:
     diagnoses: Diagnoses = {}
-    all_errors, all_total = [], 0
+    all_errors: list[str] = []
+    all_total = 0
     for server in cluster.running_servers(state):
-        metrics, errors = server.metrics, []
+        metrics = server.metrics
+        errors: list[str] = []
         if server.history is not None:
             errors, total = _recent_errors(state, server)
             failed, breakdown = len(errors), _error_breakdown(errors)

@@ -79,8 +79,8 @@ def _table(state: HiveState, table: str) -> Iterator[Work]:
     compactions = [c for c in state.compactions or () if table in (c.table, c.name.lower())]
     names = (table, *(compaction.name for compaction in compactions))
     if failed := next((compaction for compaction in compactions if compaction.failures), None):
-        status = f"the compaction of {failed.name} failed: {failed.error or 'no message'}"
-        yield Work(names=names, said=_with_advice(status, diagnose_failure(failed)), is_well=False)
+        failure = f"the compaction of {failed.name} failed: {failed.error or 'no message'}"
+        yield Work(names=names, said=_with_advice(failure, diagnose_failure(failed)), is_well=False)
     elif status := _table_status(state, table, compactions):
         is_healthy, advice = _diagnose_table(state, table, compactions)
         yield Work(names=names, said=_with_advice(status, advice), is_well=is_healthy)

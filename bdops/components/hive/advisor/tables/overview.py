@@ -220,8 +220,8 @@ def _metadata_gaps(summary: Overview) -> Iterator[str]:
     if summary.foreign:
         yield f"not checked, as bdops does not know their format or storage handler: {format_list(summary.foreign)}"
     if summary.only_counted:
-        tables = format_list(summary.only_counted)
-        yield f"statistics and directories were not checked, as Spark or Iceberg keeps them: {tables}"
+        names = format_list(summary.only_counted)
+        yield f"statistics and directories were not checked, as Spark or Iceberg keeps them: {names}"
     if summary.doubted:
         yield f"size not known: {format_list(summary.doubted)}"
     if summary.partly_compared:
