@@ -75,7 +75,8 @@ def with_host_files(pool: SshPool, deployment: Deployment, state: YarnState, *, 
 
 
 def _with_addresses(state: YarnState, until: float) -> YarnState:
-    names = (name for file in (*(state.excluded or ()), *(state.included or ())) for name in file.names)
+    names = [name for excluded in state.excluded or () for name in excluded.names]
+    names += [name for included in state.included or () for name in included.names]
     if not state.nodes or not any(map(is_ip, names)):
         return state
     lookups = {node.host: partial(resolve_addresses, node.host) for node in state.nodes}

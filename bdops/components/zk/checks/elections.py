@@ -16,7 +16,8 @@ from bdops.core.units import format_list, plural
 
 def check_election_port(state: ZkState, limits: Limits) -> Verdict | None:
     """Return None if no host reported its listening ports."""
-    reported = {item.name for item in (*(state.files or ()), *(state.servers or ())) if item.election_port}
+    reported = {files.name for files in state.files or () if files.election_port}
+    reported |= {server.name for server in state.servers or () if server.election_port}
     if not reported:
         return None
     faults = election_port_faults(state)
