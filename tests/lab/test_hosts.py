@@ -21,7 +21,7 @@ from bdops.core.model import Host, Service, Ssh
 from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
 from bdops.registry import component
 from bdops.transport.ssh.pool import MAX_CONNECTS_PER_JUMP, MAX_SESSIONS_PER_HOST, CommandTimeout, Completed, SshPool
-from tests.unit.transport.test_ssh import Silent
+from tests.support.sshd import Silent
 
 pytestmark = pytest.mark.lab("zk")
 

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import os
+import selectors
+import socket
 import subprocess
+import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -38,3 +41,53 @@ def running_sshd(folder: Path, address: str, eventually: Callable[..., object], 
             )
         finally:
             server.terminate()
+
+
+class Silent:
+    """Accepts connections, never responds, and counts how many are open at once."""
+
+    def __init__(self) -> None:
+        self.port = 0
+        self.most = 0
+        self.seen = 0
+        self._over = threading.Event()
+        self._ready = threading.Event()
+
+    def serve(self) -> None:
+        with socket.create_server(("127.0.0.1", 0), backlog=256) as listener, selectors.DefaultSelector() as selector:
+            self.port = listener.getsockname()[1]
+            selector.register(listener, selectors.EVENT_READ)
+            self._ready.set()
+            there: set[socket.socket] = set()
+            while not self._over.is_set():
+                if not selector.select(0.05):
+                    continue
+                client, _ = listener.accept()
+                client.setblocking(False)
+                self.seen += 1
+                # Drop the connections that closed before this one arrived.
+                there = {each for each in there if not self._hung_up(each)} | {client}
+                self.most = max(self.most, len(there))
+            for client in there:
+                client.close()
+
+    @staticmethod
+    def _hung_up(client: socket.socket) -> bool:
+        try:
+            while client.recv(4096):
+                pass
+        except BlockingIOError:
+            return False
+        except OSError:
+            pass
+        client.close()
+        return True
+
+    @contextmanager
+    def running(self) -> Iterator[Silent]:
+        thread = threading.Thread(target=self.serve)
+        thread.start()
+        self._ready.wait(10)
+        yield self
+        self._over.set()
+        thread.join(10)

@@ -12,7 +12,7 @@ from bdops.diagnosis.causes import CauseGraph, find_problems, matching
 from bdops.diagnosis.changes import Series, sample_of
 from tests.support.answers import checks_of
 from tests.support.diagnosis import CAUSATION, DISK, DOWN, SERVICE, chain, result
-from tests.unit.components.host.test_checks import data_dir, host, state
+from tests.support.host_builders import data_dir, host, state
 
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 BROKER = ("prod/kafka/node3",)

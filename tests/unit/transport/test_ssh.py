@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import selectors
 import socket
 import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -15,6 +12,7 @@ import pytest
 from bdops.core.model import Host, Ssh
 from bdops.errors import ConfigError, Unreachable
 from bdops.transport.ssh.pool import MAX_CONNECTS, PhaseTimeout, SshPool
+from tests.support.sshd import Silent
 
 
 def host(name: str, jump: str | None) -> Host:
@@ -40,56 +38,6 @@ def test_the_jump_hosts_own_settings_come_from_the_ssh_config(tmp_path: Path) ->
     with SshPool([behind]) as pool, pytest.raises(Unreachable) as caught:
         pool.run(behind, ["true"], timeout_s=2)
     assert (caught.value.code, caught.value.where) == ("SSH_REFUSED", "127.0.0.9:1")
-
-
-class Silent:
-    """Accepts connections, never responds, and counts how many are open at once."""
-
-    def __init__(self) -> None:
-        self.port = 0
-        self.most = 0
-        self.seen = 0
-        self._over = threading.Event()
-        self._ready = threading.Event()
-
-    def serve(self) -> None:
-        with socket.create_server(("127.0.0.1", 0), backlog=256) as listener, selectors.DefaultSelector() as selector:
-            self.port = listener.getsockname()[1]
-            selector.register(listener, selectors.EVENT_READ)
-            self._ready.set()
-            there: set[socket.socket] = set()
-            while not self._over.is_set():
-                if not selector.select(0.05):
-                    continue
-                client, _ = listener.accept()
-                client.setblocking(False)
-                self.seen += 1
-                # Drop the connections that closed before this one arrived.
-                there = {each for each in there if not self._hung_up(each)} | {client}
-                self.most = max(self.most, len(there))
-            for client in there:
-                client.close()
-
-    @staticmethod
-    def _hung_up(client: socket.socket) -> bool:
-        try:
-            while client.recv(4096):
-                pass
-        except BlockingIOError:
-            return False
-        except OSError:
-            pass
-        client.close()
-        return True
-
-    @contextmanager
-    def running(self) -> Iterator[Silent]:
-        thread = threading.Thread(target=self.serve)
-        thread.start()
-        self._ready.wait(10)
-        yield self
-        self._over.set()
-        thread.join(10)
 
 
 def test_concurrent_connects_are_limited(tmp_path: Path) -> None:

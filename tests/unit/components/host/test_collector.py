@@ -10,7 +10,7 @@ from bdops.components.host.collect import collector
 from bdops.components.host.state import ObservedHost
 from bdops.core.model import Cluster, Host, Ssh
 from bdops.transport.ssh.pool import MAX_CONNECTS, queue_time_s
-from tests.unit.transport.test_ssh import Silent
+from tests.support.sshd import Silent
 
 
 def test_hosts_that_were_not_read_in_time_are_not_reported_as_down(tmp_path: Path) -> None:
