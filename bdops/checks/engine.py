@@ -146,12 +146,6 @@ def _advise_unknown(state: State, component: str, missing: Sequence[str]) -> Adv
     return Advice("check.query_failed", target=state.cluster if component == "host" else f"{state.cluster}/{component}")
 
 
-def file_hint(subject: str) -> str:
-    """What to do where a saved state lacks a reading."""
-    component = subject.rpartition("/")[2]
-    return f"The file does not have it. `bdops {component} state save FILE` saves all that the checks read"
-
-
 def first_advice(remedy: str) -> str:
     """Return the first line of a remedy, without a final sentence that only introduces the lines below."""
     line = remedy.partition("\n")[0]

@@ -76,7 +76,7 @@ def _problem(state: FlinkState, job: Job, limit: Threshold) -> JobProblem | None
         f"restarts about every {format_duration(period_s)}, last {format_duration(last.age_s)} ago: "
         f"{describe_failure(last)}"
     )
-    advice = failure_hints(last) or [Advice("flink.restarts.unknown_error", job=job.name)]
+    advice: Sequence[Advice | Hint] = failure_hints(last) or [Advice("flink.restarts.unknown_error", job=job.name)]
     return JobProblem(Finding(job.name, limit.severity(1), detail), advice)
 
 

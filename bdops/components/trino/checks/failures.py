@@ -99,7 +99,8 @@ def _frequent_problems(state: TrinoState, failures: Sequence[Failure], severity:
 def _lost_worker_problems(state: TrinoState, failures: Sequence[Failure]) -> _Problems:
     """Find failures that are too few for a pattern, but fit a worker that is leaving or gone."""
     unavailable = [member for member in workers(members(state)) if member.expected and member.status in _UNAVAILABLE]
-    findings, advice = [], []
+    findings: list[Finding] = []
+    advice: list[Advice | Hint] = []
     for failure in failures:
         blamed = [member for member in _named_workers(state, failure) or unavailable if member in unavailable]
         if blamed and LOST_WORKER_ERROR.fullmatch(failure.name):

@@ -42,7 +42,8 @@ def check_runaway(state: TrinoState, limits: Limits) -> Verdict:
     running = [query for query in state.queries or () if query.state not in WAITING]
     pool_bytes = _pool_bytes(state)
     late_commits = _late_commits(running, limits[FINISHING_FOR.name])
-    findings, advice = [], {}
+    findings: list[Finding] = []
+    advice: dict[str, Advice] = {}
     for query in running:
         if problem := _evaluate(state, query, limits, pool_bytes, is_late_commit=query.id in late_commits):
             findings.append(problem[0])

@@ -40,7 +40,8 @@ def check_queued(state: TrinoState, limits: Limits) -> Verdict:
     running = len(state.queries or ()) - len(waiting)
     queues = group_by(waiting, lambda query: query.group or "no group")
     longest_queue = max(map(len, queues.values()), default=0)
-    findings, advice = [], []
+    findings: list[Finding] = []
+    advice: Sequence[Advice | None] = ()
     for group, queue in sorted(queues.items(), key=lambda item: -len(item[1])):
         # The longest queue stands for the whole cluster.
         count = len(waiting) if len(queue) == longest_queue else len(queue)

@@ -88,12 +88,13 @@ def check_coordinator(state: TrinoState, limits: Limits) -> Verdict:
     role_findings, role_advice = _role_problems(state, coordinators)
     severity = Severity.WARNING if leader else Severity.CRITICAL
     findings = (*(_member_finding(member, severity) for member in failing), *role_findings)
-    advice = [*_diagnose_members(state, failing), role_advice]
+    advice: list[Advice | Hint | None] = [*_diagnose_members(state, failing), role_advice]
     if leader is None:
         is_known = all(member.status is not ServerStatus.UNKNOWN for member in coordinators)
         summary = "no coordinator is serving, so no query runs" if is_known else "unknown: the coordinator's status"
         return Verdict(summary, findings, advice=advice)
-    summary, metrics = f"{leader.short_name} is serving", ()
+    summary = f"{leader.short_name} is serving"
+    metrics: tuple[Metric, ...] = ()
     if leader.server and (uptime_s := leader.server.uptime_s) is not None:
         summary, metrics = f"{summary}, up for {format_duration(uptime_s)}", (Metric("uptime", uptime_s, "s"),)
     return Verdict(summary, findings, metrics, advice=advice, notices=list(coordinator_notices(state, leader)))
