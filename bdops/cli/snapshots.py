@@ -62,7 +62,7 @@ class Snapshots:
     def deployment(self) -> Deployment:
         return self.session.deployment(self.component, self.selector)
 
-    def occasion(self) -> RequestInfo:
+    def request_info(self) -> RequestInfo:
         """Return the current user, the reason and the time."""
         from bdops.core.redaction import redact
         from bdops.jobs.launch import process_identity
@@ -91,7 +91,7 @@ class Snapshots:
             self.session.show(report(repository))
 
     def open_repository(self, driver: Any) -> Any:
-        return driver.vault(self.destination)
+        return driver.open_repository(self.destination)
 
     def change(
         self,
@@ -338,7 +338,7 @@ def snapshots_app(
         if not session.reason:
             raise UsageError("a hold needs a reason", hint="Add one, such as --reason 'audit 2026'.")
         snapshots = Snapshots(session, component, selector, destination)
-        snapshots.change("hold", lambda repository: plan_hold(repository, snapshot, snapshots.occasion().reason))
+        snapshots.change("hold", lambda repository: plan_hold(repository, snapshot, snapshots.request_info().reason))
 
     @verbs.command(help=f"Release a {word} from its holds.\n\nExample: bdops {component} {word} release nightly-1")
     def release(

@@ -12,6 +12,7 @@ from bdops.cli.session import Session
 from bdops.collect.survey import Subject, observe
 from bdops.core.model import Cluster, Deployment, Instance
 from bdops.core.units import format_list
+from bdops.diagnosis.attributes import PROCESS, StartTime, differences
 from bdops.diagnosis.changes import Series, sample_of
 from bdops.diagnosis.timeline import (
     Timeline,
@@ -27,7 +28,6 @@ from bdops.history.store import History
 from bdops.jobs.journal import read_journal
 from bdops.jobs.store import Job, JobStore
 from bdops.jobs.timeline import job_events
-from bdops.plugin.changes import PROCESS, StartTime, differences
 from bdops.plugin.component import Observation
 from bdops.storage.directories import state_dir
 from bdops.transport.processes import ServiceProcess

@@ -12,8 +12,8 @@ from bdops.checks.advice import Advice, Hint
 from bdops.checks.common_cause import Place
 from bdops.checks.engine import enabled_checks, required_fields, run_checks
 from bdops.checks.model import CheckResult, Severity, worst
+from bdops.checks.outage import Outage
 from bdops.checks.planned_work import PlannedWork, mute_planned_work
-from bdops.checks.survey import Outage
 from bdops.collect.parallel import read_all
 from bdops.core.model import CheckOverride, Cluster, Deployment, Mute
 from bdops.diagnosis.causes import Tier, merge_causation

@@ -29,9 +29,9 @@ class MoveProgress(Protocol):
     @property
     def phase(self) -> str: ...
     @property
-    def takers(self) -> Sequence[Hashable]: ...
+    def receivers(self) -> Sequence[Hashable]: ...
     @property
-    def givers(self) -> Sequence[Hashable]: ...
+    def senders(self) -> Sequence[Hashable]: ...
 
 
 M = TypeVar("M", bound=MoveSpec)
@@ -80,18 +80,18 @@ def startable(moves: Iterable[S], *, slots: int) -> list[S]:
     sending: Counter[Hashable] = Counter()
     for move in all_moves:
         if move.phase == "moving":
-            receiving.update(move.takers)
-            sending.update(move.givers)
+            receiving.update(move.receivers)
+            sending.update(move.senders)
     chosen = []
     for move in all_moves:
         # A move that needs more slots than a server has runs alone.
-        sends = Counter(move.givers)
+        sends = Counter(move.senders)
         if (
             move.phase == "waiting"
-            and all(receiving[server] < slots for server in move.takers)
+            and all(receiving[server] < slots for server in move.receivers)
             and all(sending[server] + min(count, slots) <= slots for server, count in sends.items())
         ):
-            receiving.update(move.takers)
+            receiving.update(move.receivers)
             sending.update(sends)
             chosen.append(move)
     return chosen

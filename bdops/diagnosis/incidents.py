@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from bdops.checks.advice import Hint
 from bdops.checks.model import CheckResult, Finding, Severity, worst
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.diagnosis.causes import Causation, CauseGraph, Problem, Tier, host_of
 
 CheckKey = tuple[str, str]

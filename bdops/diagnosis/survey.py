@@ -9,7 +9,7 @@ from functools import cached_property
 
 from bdops.checks.common_cause import Cause, Place, common_cause
 from bdops.checks.model import CheckResult, Severity, worst
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.diagnosis.causes import Causation, CauseGraph, find_problems
 from bdops.diagnosis.changes import Series
 from bdops.diagnosis.incidents import Incident, group_incidents

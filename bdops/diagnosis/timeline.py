@@ -9,8 +9,8 @@ from itertools import pairwise
 from statistics import median
 
 from bdops.checks.model import Severity
+from bdops.diagnosis.attributes import PROCESS, SETTING, Difference, StartTime
 from bdops.diagnosis.changes import Series
-from bdops.plugin.changes import PROCESS, SETTING, Difference, StartTime
 
 SLACK = timedelta(seconds=5)
 """The clock difference up to which two reports count as the same event."""

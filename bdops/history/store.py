@@ -18,10 +18,10 @@ from pathlib import Path
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.redaction import redact_data
 from bdops.core.shell import command
+from bdops.diagnosis.attributes import Attributes, Difference, RecordedAttributes, differences
 from bdops.diagnosis.changes import Sample, Series, sample_of
 from bdops.diagnosis.trends import Recorded, thinned
 from bdops.errors import ConfigError, OperationFailed
-from bdops.plugin.changes import Attributes, Difference, RecordedAttributes, differences
 
 KEPT_FOR = timedelta(days=35)
 DAY_S = 86400.0

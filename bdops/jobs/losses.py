@@ -35,7 +35,7 @@ def measure_plan(
     )
 
 
-def judge_plan(
+def evaluate_plan(
     command: str, steps: Sequence[Step], losses: Iterable[PlannedLoss], accepted: Collection[str]
 ) -> list[tuple[Step, GateResult]]:
     """Return the verdict on each step that has a loss."""

@@ -21,7 +21,7 @@ from bdops.core.waves import WaveMode
 from bdops.errors import BdopsError, Refused, StateUnknown
 from bdops.jobs.control import Deadline
 from bdops.jobs.independent import initial_gate_results
-from bdops.jobs.losses import judge_plan, measure_plan
+from bdops.jobs.losses import evaluate_plan, measure_plan
 from bdops.jobs.stop_checks import (
     check_next_start,
     check_stop_timeout,
@@ -106,7 +106,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
     processes = _processes(pool, draft.instances, draft.steps)
     accepted += _decide(_host_results(draft, processes), draft.down)[1]
     losses = measure_plan(draft.drivers, draft.steps, options.accepted)
-    deciding, skipped = _split_independent(judge_plan(command, draft.steps, losses, options.accepted), draft.steps)
+    deciding, skipped = _split_independent(evaluate_plan(command, draft.steps, losses, options.accepted), draft.steps)
     draft.note_skipped(skipped)
     accepted += _decide(deciding, {})[1]
     plan = Plan(

@@ -139,7 +139,7 @@ def _needs_new_drain(run: Run, step: Step, action: str) -> bool:
 
 def _is_undone(run: Run, step: Step, action: str) -> bool:
     undone = (
-        None if action == GATE or action in SERVICE_ACTIONS else run.drivers[step.component].act(step, action).undone
+        None if action == GATE or action in SERVICE_ACTIONS else run.drivers[step.component].action(step, action).undone
     )
     return undone is not None and undone(step)
 
@@ -281,7 +281,7 @@ def _perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
         )
     else:
         with run.running_action(step):
-            driver.act(step, action).perform(step, Context(run, step, action_id, Deadline(timeout_s), attempt))
+            driver.action(step, action).perform(step, Context(run, step, action_id, Deadline(timeout_s), attempt))
     run.note("act_ended", step=step.id, act=action)
 
 
@@ -289,7 +289,7 @@ def _is_done(run: Run, step: Step, action: str) -> bool:
     """Return whether an action can be skipped. For a service action, only the process counts."""
     if action in SERVICE_ACTIONS:
         return _process_progress(run, step, action)[0].done
-    definition = run.drivers[step.component].act(step, action)
+    definition = run.drivers[step.component].action(step, action)
     if definition.once_per_run or definition.progress is None:
         return False
     return _server_progress(run, step, action)[0].done
@@ -304,7 +304,7 @@ def _server_progress(run: Run, step: Step, action: str) -> tuple[Progress, Any]:
     )
     if action in SERVICE_ACTIONS:
         return driver.verify_started(state, step, action, baseline), state
-    progress = driver.act(step, action).progress
+    progress = driver.action(step, action).progress
     return progress(state, step, baseline) if progress else DONE, state
 
 
@@ -313,7 +313,7 @@ def abandon(run: Run, step: Step) -> None:
     for name in step.acts:
         if name == GATE or name in SERVICE_ACTIONS:
             continue
-        cancel = run.drivers[step.component].act(step, name).abandon
+        cancel = run.drivers[step.component].action(step, name).abandon
         if cancel and (remains := cancel(step)):
             run.note("said", step=step.id, text=remains)
 

@@ -9,9 +9,9 @@ from typing import Any
 
 from bdops.core.plan import Plan
 from bdops.core.shell import quote
+from bdops.diagnosis.attributes import PROCESS, SETTING
 from bdops.diagnosis.timeline import TimelineEvent
 from bdops.jobs.journal import Event
-from bdops.plugin.changes import PROCESS, SETTING
 
 _PAST_TENSE = {"restart": "restarted", "stop": "stopped", "start": "started"}
 

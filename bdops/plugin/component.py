@@ -8,13 +8,13 @@ from typing import Any, Generic, Protocol, TypeVar
 
 from bdops.checks.engine import AdviseUnknown
 from bdops.checks.model import Check, State
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.core.gate import GateFacts
 from bdops.core.model import Deployment
+from bdops.diagnosis.attributes import ChangeTracking
 from bdops.diagnosis.causes import Causation, Work
 from bdops.diagnosis.survey import Survey
 from bdops.logs.rules import LogRules
-from bdops.plugin.changes import ChangeTracking
 from bdops.plugin.discovery import Discoverer
 from bdops.plugin.driver import AccessFile, Driver
 from bdops.plugin.endpoints import Endpoints

@@ -314,7 +314,7 @@ class Driver(Protocol[S]):
         """Every action of the component, by name. Building the table does no I/O and does not read the step."""
         ...
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         """Build one action from `actions`."""
         ...
 
@@ -417,7 +417,7 @@ class BaseDriver:
     def actions(self, step: Step) -> ActionTable:
         return {}
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         return self.actions(step)[name]()
 
     def effects(self) -> Mapping[str, Effect]:

@@ -10,7 +10,7 @@ from bdops.plugin.driver import ActionContext
 from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.holds import drops_of, reason_of
 from bdops.snapshots.loss_detection import Drop
-from bdops.snapshots.record import SOME_OF, Reliance, Repository, SnapshotRecord, oldest_first
+from bdops.snapshots.record import IN_PART_SUFFIX, Reliance, Repository, SnapshotRecord, oldest_first
 from bdops.snapshots.targets import require_unneeded
 
 UNCONFIRMED = "KEPT_SNAPSHOT_UNCONFIRMED"
@@ -47,7 +47,7 @@ def reliances(ordered: Sequence[SnapshotRecord], going: Collection[str], drops: 
     """
     place = {record.id: number for number, record in enumerate(ordered)}
     staying = {record.id for record in ordered if record.trusted and record.id not in going}
-    deleted = {r.id: {t.removesuffix(SOME_OF) for t in r.content} for r in ordered if r.good and r.id in going}
+    deleted = {r.id: {t.removesuffix(IN_PART_SUFFIX) for t in r.content} for r in ordered if r.good and r.id in going}
     series: dict[str, dict[str, set[int]]] = {}
     for kept, id, item in (
         *_next_copies(ordered, staying, deleted),

@@ -421,7 +421,7 @@ class SnapshotDirectory:
         self.write(record)
         return record
 
-    def act(self, name: str) -> Action:
+    def action(self, name: str) -> Action:
         """Return the MARK or CLEAN_UP action."""
         actions = {
             MARK: snapshot_action(

@@ -20,7 +20,7 @@ from bdops.snapshots.directory import SnapshotDirectory
 from bdops.snapshots.holds import hold_before_losses
 from bdops.snapshots.locations import default_directory
 from bdops.snapshots.loss_detection import Measurement, Measurements
-from bdops.snapshots.record import CLEAN_UP, DELETE, Reliance, SnapshotRecord, left_out_since
+from bdops.snapshots.record import CLEAN_UP, DELETE, Reliance, SnapshotRecord, missing_from_newest
 from bdops.snapshots.restore_tests import recording_failures
 
 
@@ -46,7 +46,7 @@ class FileRepository:
         return self.files.records()
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        return left_out_since(records)
+        return missing_from_newest(records)
 
     def deletion_order_constraint(self) -> str | None:
         return None
@@ -78,15 +78,15 @@ class FileRepository:
             raise
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
-        return {record.id: self.census_of(record) for record in records}
+        return {record.id: self.measure_snapshot(record) for record in records}
 
-    def census_of(self, record: SnapshotRecord) -> Measurements:
+    def measure_snapshot(self, record: SnapshotRecord) -> Measurements:
         """Measure one snapshot. By default only the size of its file is known."""
         return Measurements((Measurement("the snapshot", "bytes", record.size_bytes),))
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         """Return one of the shared actions: DELETE, MARK or CLEAN_UP."""
-        return self.files.deletion(self._delete) if name == DELETE else self.files.act(name)
+        return self.files.deletion(self._delete) if name == DELETE else self.files.action(name)
 
     def creation(self, perform: Callable[[Step, ActionContext], None]) -> Action:
         """Return the CREATE action, which afterwards holds the last snapshots from before a loss."""
@@ -99,7 +99,7 @@ class FileRepository:
 
     def testing(self, action: Action) -> Action:
         """Wrap an action of a restore test that runs a temporary server."""
-        return recording_failures(action, self.mark, self.files.act(CLEAN_UP).perform)
+        return recording_failures(action, self.mark, self.files.action(CLEAN_UP).perform)
 
     def _delete(self, step: Step, context: ActionContext) -> None:
         planned = step_arguments(step, DeleteArgs)

@@ -30,7 +30,7 @@ SNAPSHOT_ACTIONS = frozenset({CREATE, DELETE, MARK, RESTORE, RESTORE_TEST, COMPA
 
 IN_PART = "in_part"
 """The key in a record's `state` for the items that an allowed partial snapshot has only in part."""
-SOME_OF = " (in part)"
+IN_PART_SUFFIX = " (in part)"
 GLOBAL_STATE = "global_state"
 """The key of a record's `state` that says whether it has the cluster's settings, which `what` does not list."""
 SETTINGS = "the global state"
@@ -121,7 +121,7 @@ class SnapshotRecord:
         in_part = self.state.get(IN_PART, ())
         digest = self.state.get(NAMES_DIGEST, self.id)
         names = (f"{what} ({digest})" if what.startswith(UNNAMED) else _COUNT.sub("", what) for what in self.what)
-        items = frozenset(f"{name}{SOME_OF}" if name in in_part else name for name in names)
+        items = frozenset(f"{name}{IN_PART_SUFFIX}" if name in in_part else name for name in names)
         return items | {SETTINGS} if self.state.get(GLOBAL_STATE) else items
 
     def made_by_bdops(self, cluster: str) -> bool:
@@ -197,15 +197,15 @@ def content_of(records: Iterable[SnapshotRecord]) -> frozenset[str]:
 
 def not_among(items: Iterable[str], held: Collection[str]) -> list[str]:
     """Return the items that are not in `held`. A complete copy covers a partial one."""
-    return sorted(t for t in items if t not in held and t.removesuffix(SOME_OF) not in held)
+    return sorted(t for t in items if t not in held and t.removesuffix(IN_PART_SUFFIX) not in held)
 
 
-def left_out_since(records: Sequence[SnapshotRecord]) -> dict[str, bool]:
+def missing_from_newest(records: Sequence[SnapshotRecord]) -> dict[str, bool]:
     """Implement `Repository.gone` for full snapshots: an item is gone if the newest good one lacks it."""
     newest = newest_good(records)
     if newest is None:
         return {}
-    present = {item.removesuffix(SOME_OF) for item in newest.content}
+    present = {item.removesuffix(IN_PART_SUFFIX) for item in newest.content}
     return dict.fromkeys(not_among(content_of(records), present), True)
 
 
@@ -214,7 +214,7 @@ def for_retention(
 ) -> list[Candidate]:
     """Return the retention candidates. `forget_deleted` says that no copy of the `gone` items is needed."""
     unwanted = {item for item, missed in gone.items() if forget_deleted or not missed}
-    parts = {f"{item}{SOME_OF}" for item in content_of(r for r in records if r.good)}
+    parts = {f"{item}{IN_PART_SUFFIX}" for item in content_of(r for r in records if r.good)}
     return [r.for_retention(unwanted | parts) for r in records]
 
 
@@ -317,7 +317,7 @@ class Repository(Protocol):
         """Return why only the oldest snapshots may be deleted, or None if any may. Raises BdopsError."""
         ...
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         """Return one of SNAPSHOT_ACTIONS."""
         ...
 

@@ -92,7 +92,7 @@ def _status(directory: Path, max_age_h: float, deployment: Deployment) -> Snapsh
     settings: Any = deployment.settings
     # Imported late, because every check run loads this module and many inventories name no directory.
     from bdops.snapshots.directory import SnapshotDirectory
-    from bdops.snapshots.record import SOME_OF, newest_tested, newest_trusted
+    from bdops.snapshots.record import IN_PART_SUFFIX, newest_tested, newest_trusted
     from bdops.snapshots.restore_tests import unresolved_failure
 
     records = SnapshotDirectory(directory, deployment.component, deployment.cluster).records()
@@ -101,7 +101,7 @@ def _status(directory: Path, max_age_h: float, deployment: Deployment) -> Snapsh
     failed = unresolved_failure(records) or next(
         (f"{r.id}: {r.error}" for r in records if r.status == "unknown" and r.by), None
     )
-    if last and (not last.good or (last.error and all(thing.endswith(SOME_OF) for thing in last.content))):
+    if last and (not last.good or (last.error and all(thing.endswith(IN_PART_SUFFIX) for thing in last.content))):
         failed = f"{last.id}: {last.error}"
     return SnapshotStatus(
         folder=str(directory),

@@ -44,4 +44,4 @@ def test_each_action_has_exactly_one_declaration(driver):
 
 def test_no_driver_runs_an_undeclared_action(driver):
     with pytest.raises(KeyError):
-        driver.act(Step(id="1", component=driver.component, name="x", acts=()), "undeclared")
+        driver.action(Step(id="1", component=driver.component, name="x", acts=()), "undeclared")

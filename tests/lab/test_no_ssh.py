@@ -47,7 +47,7 @@ def test_no_check_misses_a_host(managed: Callable[..., Ran], eventually: Callabl
 def test_a_restart_is_refused_but_can_stop_works(name: str, managed: Callable[..., Ran]) -> None:
     refused = managed(name, "restart", "node3", "--yes")
     assert refused.returncode == 3, refused.stderr
-    assert "disables SSH for its host" in refused.stderr
+    assert "`ssh: none`" in refused.stderr
     assert "can-stop" in refused.stderr
     assert managed(name, "can-stop", "node3").returncode == 0
 

@@ -30,7 +30,7 @@ NO_CLUSTER: Any = None
 
 
 class TableRepository(FileRepository):
-    def census_of(self, record: SnapshotRecord) -> Measurements:
+    def measure_snapshot(self, record: SnapshotRecord) -> Measurements:
         tables = record.state["tables"].items()
         return Measurements(
             [Measurement(f"table {name}", "rows", rows, id) for name, (id, rows) in tables], lists_all="table "
@@ -51,10 +51,10 @@ class OpaqueRepository(TableRepository):
             for reliance in reliances
         ]
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         if name == RESTORE_TEST:
             return self.testing(Action(lambda step, _: self.files.verify(self.files.existing(step.name))))
-        return TableRepository.act(self, step, name)
+        return TableRepository.action(self, step, name)
 
 
 @dataclass
@@ -117,7 +117,7 @@ class Shelf:
         for target in targets:
             step = _step(target.name, target.acts, target.args)
             for name in step.acts:
-                action = self.repository.act(step, name)
+                action = self.repository.action(step, name)
                 action.perform(step, CONTEXT)
                 assert action.progress is None or action.progress(None, step, {}).done
 

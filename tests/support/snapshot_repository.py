@@ -45,5 +45,5 @@ class Saved:
     def deletion_order_constraint(self) -> str | None:
         return None
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         raise NotImplementedError

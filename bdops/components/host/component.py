@@ -12,7 +12,7 @@ from bdops.components.host.collect.collector import read_state
 from bdops.components.host.operations.other_services import RULES
 from bdops.components.host.operations.risks import COMMAND_RULES
 from bdops.components.host.state import HostState
-from bdops.plugin.changes import PROCESS, Attributes, ChangeTracking
+from bdops.diagnosis.attributes import PROCESS, Attributes, ChangeTracking
 from bdops.plugin.component import Component, ReadState
 from bdops.plugin.driver import Driver
 

@@ -98,7 +98,7 @@ def test_a_datanode_shuts_down_just_after_a_heartbeat(lab: Lab) -> None:
         await_heartbeat(deployment, report().uuid, timeout_s=20)
         heard_before = report().last_contact_ms
         try:
-            driver.act(step, "shutdown-upgrade").perform(step, RecordingContext())
+            driver.action(step, "shutdown-upgrade").perform(step, RecordingContext())
             assert report().last_contact_ms > heard_before
         finally:
             lab.stop("datanode", "node4")

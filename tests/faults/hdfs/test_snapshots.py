@@ -521,7 +521,7 @@ def test_a_host_that_is_gone_keeps_no_step_open(lab: Lab, in_inventory: bool) ->
             ("add-volume", disk, "next start"),
         ):
             step = Step(id="1", component="hdfs", name="one", acts=(action,), args=args)
-            abandon = HdfsDriver(deployment, pool).act(step, action).abandon
+            abandon = HdfsDriver(deployment, pool).action(step, action).abandon
             assert abandon
             assert words in str(abandon(step))
     assert not in_restoring(lab)
@@ -540,7 +540,7 @@ def test_a_datanode_that_is_only_down_keeps_its_disk_change_open(lab: Lab) -> No
         args={"datanode": model.name, "entry": "/data/2", "add": True},
     )
     with SshPool() as pool:
-        abandon: Any = HdfsDriver(down, pool).act(step, "add-volume").abandon
+        abandon: Any = HdfsDriver(down, pool).action(step, "add-volume").abandon
         with pytest.raises(Unreachable):
             abandon(step)
 

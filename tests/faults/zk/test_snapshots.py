@@ -512,7 +512,7 @@ def test_an_import_overwrites_only_what_its_safety_snapshot_has(lab: Lab, folder
 
     def run(target: Target) -> Step:
         step = Step(id="1", component="zk", name=target.name, acts=target.acts, args=target.args)
-        ZkRepository.of(target.args["destination"], deployment).act(step, step.acts[0]).perform(step, context)
+        ZkRepository.of(target.args["destination"], deployment).action(step, step.acts[0]).perform(step, context)
         return step
 
     put(lab, quiet="old", written="old", guarded="old")

@@ -100,13 +100,13 @@ def test_nodes_of_one_wave_share_the_override_and_the_last_removes_it(
 ) -> None:
     set_enable(lab, "persistent", "all")
     first, second = ledger.step(lab, "node1"), ledger.step(lab, "node2")
-    driver.act(first[0], "allocation-primaries").perform(first[0], first[1])
-    driver.act(second[0], "allocation-primaries").perform(second[0], second[1])
+    driver.action(first[0], "allocation-primaries").perform(first[0], first[1])
+    driver.action(second[0], "allocation-primaries").perform(second[0], second[1])
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
     assert ledger.loans[PERSISTENT][0].previous == "all"
-    driver.act(first[0], "allocation-back").perform(first[0], first[1])
+    driver.action(first[0], "allocation-back").perform(first[0], first[1])
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
-    driver.act(second[0], "allocation-back").perform(second[0], second[1])
+    driver.action(second[0], "allocation-back").perform(second[0], second[1])
     assert settings(lab) == {"persistent": {ENABLE: "all"}}
     assert ledger.loans == {}
 
@@ -117,9 +117,9 @@ def test_a_transient_value_goes_before_the_persistent_one_so_it_is_overridden(
     set_enable(lab, "persistent", "none")
     set_enable(lab, "transient", "all")
     step, context = ledger.step(lab, "node1")
-    driver.act(step, "allocation-primaries").perform(step, context)
+    driver.action(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "none"}, "transient": {ENABLE: "primaries"}}
-    driver.act(step, "allocation-back").perform(step, context)
+    driver.action(step, "allocation-back").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "none"}, "transient": {ENABLE: "all"}}
 
 
@@ -128,10 +128,10 @@ def test_a_job_that_was_killed_after_it_recorded_its_override_sets_it_then(
 ) -> None:
     step, context = ledger.step(lab, "node1")
     context.record_override("cluster", PERSISTENT, previous=None, value="primaries")
-    driver.act(step, "allocation-primaries").perform(step, context)
+    driver.action(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "primaries"}}
-    driver.act(step, "allocation-primaries").perform(step, context)
-    driver.act(step, "allocation-back").perform(step, context)
+    driver.action(step, "allocation-primaries").perform(step, context)
+    driver.action(step, "allocation-back").perform(step, context)
     assert settings(lab) == {}
 
 
@@ -139,10 +139,10 @@ def test_a_value_of_someone_elses_is_left_and_named_and_a_second_return_does_not
     lab: Lab, driver: EsDriver, ledger: Ledger
 ) -> None:
     step, context = ledger.step(lab, "node1")
-    driver.act(step, "allocation-primaries").perform(step, context)
+    driver.action(step, "allocation-primaries").perform(step, context)
     borrowed = ledger.loans[PERSISTENT][0]
     set_enable(lab, "persistent", "new_primaries")
-    driver.act(step, "allocation-back").perform(step, context)
+    driver.action(step, "allocation-back").perform(step, context)
     assert settings(lab) == {"persistent": {ENABLE: "new_primaries"}}
     assert "somebody else changed it" in " ".join(ledger.said)
     set_enable(lab, "persistent", None)
@@ -153,7 +153,7 @@ def test_a_value_of_someone_elses_is_left_and_named_and_a_second_return_does_not
 def test_a_stricter_value_of_someone_elses_is_not_loosened(lab: Lab, driver: EsDriver, ledger: Ledger) -> None:
     set_enable(lab, "transient", "none")
     step, context = ledger.step(lab, "node1")
-    driver.act(step, "allocation-primaries").perform(step, context)
+    driver.action(step, "allocation-primaries").perform(step, context)
     assert settings(lab) == {"transient": {ENABLE: "none"}}
     assert ledger.loans == {}
     assert "left unchanged" in " ".join(ledger.said)

@@ -69,7 +69,7 @@ def step(lab: Lab, host: str) -> Step:
 
 
 def done(driver: KafkaDriver, of: Step, action: str) -> bool:
-    progress = driver.act(of, action).progress
+    progress = driver.action(of, action).progress
     assert progress is not None
     return progress(driver.read(timeout_s=CALL_S), of, {}).done
 
@@ -101,7 +101,7 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
 ) -> None:
     before, ledger, move_step = layout(lab), dict[Any, Any](), step(lab, "node4")
     context = Context(driver, ledger, move_step.id)
-    driver.act(move_step, restart.MOVE_LEADERS).perform(move_step, context)
+    driver.action(move_step, restart.MOVE_LEADERS).perform(move_step, context)
     eventually(lambda: done(driver, move_step, restart.MOVE_LEADERS), 10)
     moved = partitions(lab)
     assert all(p.leader != 4 for p in moved.values())
@@ -111,12 +111,12 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
     ((override, _),) = ledger.values()
     assert json.loads(override.previous)[f"{topic}-0"] == LISTS[0]
     # Repeat the step, as a job killed here would. Nothing is overridden twice.
-    driver.act(move_step, restart.MOVE_LEADERS).perform(move_step, context)
+    driver.action(move_step, restart.MOVE_LEADERS).perform(move_step, context)
     assert len(ledger) == 1
     # Another process takes over.
     other = KafkaDriver(lab.deployment("kafka"))
-    assert other.act(move_step, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
-    other.act(move_step, restart.ELECT_PREFERRED).perform(move_step, Context(other, ledger, move_step.id))
+    assert other.action(move_step, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
+    other.action(move_step, restart.ELECT_PREFERRED).perform(move_step, Context(other, ledger, move_step.id))
     eventually(lambda: done(other, move_step, restart.ELECT_PREFERRED), 10)
     assert ledger == {}
     eventually(lambda: layout(lab) == before, 10)
@@ -130,14 +130,14 @@ def test_overlapping_replica_order_overrides_are_restored_in_any_order(
     steps = [step(lab, "node4"), step(lab, "node1")]
     contexts = [Context(driver, ledger, s.id) for s in steps]
     for move_step, context in zip(steps, contexts, strict=True):
-        driver.act(move_step, restart.MOVE_LEADERS).perform(move_step, context)
+        driver.action(move_step, restart.MOVE_LEADERS).perform(move_step, context)
         eventually(lambda s=move_step: done(driver, s, restart.MOVE_LEADERS), 10)
     leading = {p.leader for p in partitions(lab).values()}
     assert not leading & {1, 4}
     lent = [set(json.loads(override.previous)) for override, _ in ledger.values()]
     assert not lent[0] & lent[1], "a partition is borrowed once"
     for n in (first_back, 1 - first_back):
-        driver.act(steps[n], restart.ELECT_PREFERRED).perform(steps[n], contexts[n])
+        driver.action(steps[n], restart.ELECT_PREFERRED).perform(steps[n], contexts[n])
     assert ledger == {}
     kafka_client.elect_preferred(lab)
     eventually(lambda: layout(lab) == before, 10)

@@ -81,5 +81,5 @@ def test_a_list_names_its_destination() -> None:
 
 def test_a_password_in_a_reason_is_not_stored_with_a_snapshot() -> None:
     session: Any = SimpleNamespace(reason="before rotating password=Canary123")
-    reason = Snapshots(session, "zk").occasion().reason or ""
+    reason = Snapshots(session, "zk").request_info().reason or ""
     assert (reason.startswith("before rotating"), "Canary123" in reason) == (True, False)

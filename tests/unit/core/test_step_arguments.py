@@ -97,7 +97,7 @@ def test_an_action_is_found_by_its_former_name() -> None:
     step = STEPS["a broker that goes"]
     driver = KafkaDriver(Deployment(cluster="prod", component="kafka", instances=(), settings=Settings()))
     assert "require-empty" in step.acts
-    assert all(driver.act(step, name) for name in step.acts)
+    assert all(driver.action(step, name) for name in step.acts)
 
 
 def test_what_later_versions_have_added_may_be_absent() -> None:

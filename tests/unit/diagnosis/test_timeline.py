@@ -11,11 +11,11 @@ from typing import Any
 
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.plan import Plan, Step
+from bdops.diagnosis.attributes import PROCESS, Difference, StartTime
 from bdops.diagnosis.changes import Sample, Series
 from bdops.diagnosis.timeline import Timeline, check_events, dated_event, difference_event, longest_gap, merge_events
 from bdops.history.store import History
 from bdops.jobs.timeline import job_events
-from bdops.plugin.changes import PROCESS, Difference, StartTime
 from bdops.registry import component
 from bdops.render.timeline import timeline_lines
 from tests.support.kafka import builders

@@ -41,7 +41,7 @@ class Tables(SimDriver):
     def effects(self):
         return {"repair": NoLoss("It changes only the simulation.")}
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         return Action(self._repair)
 
     def _repair(self, step: Step, context: ActionContext) -> None:

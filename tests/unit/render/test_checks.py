@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from bdops.checks.advice import Advice, Hint
 from bdops.checks.model import CheckResult, Finding, Severity
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.diagnosis.causes import Causation
 from bdops.diagnosis.survey import Survey
 from bdops.render.checks import show_survey

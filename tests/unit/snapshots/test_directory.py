@@ -117,13 +117,13 @@ def test_marks_are_stored_and_read_back(tmp_path: Path) -> None:
     made(where)
     hold, proof = {"kind": "hold", "reason": "audit"}, {"kind": "proved", "at": AT.isoformat(), "how": "restored"}
     for mark in (hold, proof):
-        assert not seen(where.act(MARK), step(mark=mark))
+        assert not seen(where.action(MARK), step(mark=mark))
         where.mark("one", mark)
-        assert seen(where.act(MARK), step(mark=mark))
+        assert seen(where.action(MARK), step(mark=mark))
     (stored,) = where.records()
     assert (stored.hold, stored.proved_at, stored.proof) == ("audit", AT, "restored")
     where.mark("one", {"kind": "hold"})
-    assert seen(where.act(MARK), step(mark={"kind": "hold"}))
+    assert seen(where.action(MARK), step(mark={"kind": "hold"}))
     assert where.records()[0].proved_at == AT
 
 
@@ -146,12 +146,12 @@ def test_a_snapshot_protected_after_the_plan_is_not_deleted(
         where.write(replace(planned, **meanwhile))
     going = step(taken_at=planned.taken_at.isoformat())
     with pytest.raises(OperationFailed) as raised:
-        FileRepository(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
+        FileRepository(where, CONTEXT).action(going, DELETE).perform(going, CONTEXT)
     assert raised.value.code == code
     assert where.find("one") is not None
     made(where, "another")
     where.write(planned)
-    FileRepository(where, CONTEXT).act(going, DELETE).perform(going, CONTEXT)
+    FileRepository(where, CONTEXT).action(going, DELETE).perform(going, CONTEXT)
     assert where.find("one") is None
 
 
@@ -208,7 +208,7 @@ def test_restore_test_files_are_removed_when_it_or_its_job_ends(tmp_path: Path) 
     where = folder(tmp_path)
     server = {"folder": str(tmp_path / "drill"), "java": "java", "class_path": ""}
     drilled = replace(step(**server), acts=(RESTORE_TEST, COMPARE, MARK, CLEAN_UP))
-    action = where.act(CLEAN_UP)
+    action = where.action(CLEAN_UP)
     assert action.abandon is not None
     for end in (lambda: action.perform(drilled, CONTEXT), lambda: action.abandon(drilled)):
         made(where)
@@ -339,9 +339,9 @@ def test_a_passed_test_is_not_recorded_for_another_snapshot_of_that_name(tmp_pat
     drill: Any = restore_test_target(planned, SnapshotArgs(id=planned.id, destination=planned.destination), "", AT)
     where.write(replace(planned, taken_at=planned.taken_at + timedelta(hours=1)))
     with pytest.raises(OperationFailed, match="is gone"):
-        where.act(MARK).perform(drill, CONTEXT)
+        where.action(MARK).perform(drill, CONTEXT)
     where.write(planned)
-    where.act(MARK).perform(drill, CONTEXT)
+    where.action(MARK).perform(drill, CONTEXT)
     assert where.records()[0].proved_at == AT
 
 

@@ -10,7 +10,7 @@ from bdops.components.hdfs.snapshots import catalogue
 from bdops.components.hdfs.snapshots.calls import Snapshot, SnapshotRoot
 from bdops.components.zk.snapshots.repository import MANY, WHAT_MAX, TopLevelZnodes
 from bdops.snapshots.planning import plan_prune
-from bdops.snapshots.record import SnapshotRecord, left_out_since
+from bdops.snapshots.record import SnapshotRecord, missing_from_newest
 from bdops.snapshots.retention import parse_keep
 from tests.support.snapshot_repository import NOON, RECORD, Saved
 
@@ -21,7 +21,7 @@ class OfAll(Saved):
     """A repository whose snapshots are always full."""
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        return left_out_since(records)
+        return missing_from_newest(records)
 
 
 def staying(*records: SnapshotRecord, forget_deleted: bool = False) -> list[str]:

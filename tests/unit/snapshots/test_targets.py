@@ -10,7 +10,7 @@ import pytest
 
 from bdops.errors import OperationFailed, Refused, UsageError
 from bdops.snapshots.arguments import DeleteArgs
-from bdops.snapshots.record import IN_PART, SnapshotRecord, for_retention, left_out_since, mark_progress
+from bdops.snapshots.record import IN_PART, SnapshotRecord, for_retention, mark_progress, missing_from_newest
 from bdops.snapshots.retention import decide, parse_keep
 from bdops.snapshots.targets import find_good, find_record, require_new, require_unneeded
 
@@ -78,7 +78,7 @@ def test_a_full_snapshot_stays_for_items_that_newer_ones_lack() -> None:
     """An application's znodes may be deleted by mistake and only missed a month later."""
     old = replace(RECORD, what=("kafka", "hbase"))
     new = replace(RECORD, id="nightly-3", what=("kafka",), taken_at=NOON + timedelta(days=30))
-    gone = left_out_since([old, new])
+    gone = missing_from_newest([old, new])
     assert gone == {"hbase": True}
     assert [b.content for b in for_retention([old, new], gone, forget_deleted=False)] == [{"kafka", "hbase"}, {"kafka"}]
     assert [b.content for b in for_retention([old, new], gone, forget_deleted=True)] == [{"kafka"}, {"kafka"}]
@@ -108,7 +108,7 @@ def test_a_bdops_snapshot_is_recognized_by_its_note_or_name(id: str, by: str | N
 def test_a_doubtful_snapshot_does_not_push_out_a_sound_one(doubt: dict[str, Any]) -> None:
     sound = replace(RECORD, what=("a",))
     records = [sound, replace(sound, id="newer", taken_at=NOON + timedelta(hours=1), **doubt)]
-    gone = left_out_since(records)
+    gone = missing_from_newest(records)
     fates = decide(for_retention(records, gone, forget_deleted=True), parse_keep("1d"), min_good=1, zone=UTC, gone=gone)
     assert [fate.stays for fate in fates] == [True, bool(doubt)]
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.doris import facts
 from bdops.components.doris.state import DorisState, short_name
 from bdops.components.doris.views import lists
-from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
+from bdops.diagnosis.attributes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.plugin.listing import Listing, Values
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.components.es.checks.unassigned import UNEXPLAINED
 from bdops.components.es.state import EsState, Server
 from bdops.diagnosis.causes import Causation, Tier

@@ -67,7 +67,7 @@ def register(app: App) -> None:
         from bdops.components.es.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "es", selector, destination)
-        info = snapshots.occasion()
+        info = snapshots.request_info()
         id = planning.checked_name(name or info.dated(snapshots.deployment.cluster).lower())
         snapshots.change(
             "create",
@@ -112,7 +112,7 @@ def register(app: App) -> None:
             snapshot, index, rename=rename, into_place=into_place, global_state=global_state
         )
         snapshots = Snapshots(get_session(ctx), "es", selector, destination)
-        cluster, info = snapshots.deployment.cluster, snapshots.occasion()
+        cluster, info = snapshots.deployment.cluster, snapshots.request_info()
         accepted = accepted_risks(["es"], accept_risk)
         snapshots.change(
             "restore",

@@ -176,7 +176,7 @@ class EsDriver(BaseDriver):
             **_each(plan.ACTIONS, lambda name: self._rerouter().action(name)),
             **_each(retention.ACTIONS, lambda name: self._retention().action(name)),
             **_each(registration.ACTIONS, partial(registration.action, self.entry)),
-            **_each(SNAPSHOT_ACTIONS, lambda name: self._repository_of(step).act(step, name)),
+            **_each(SNAPSHOT_ACTIONS, lambda name: self._repository_of(step).action(step, name)),
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -186,7 +186,7 @@ class EsDriver(BaseDriver):
         return restore_losses(self._repository_of(query.step), query)
 
     def _repository_of(self, step: Step) -> EsRepository:
-        return self.vault(step_arguments(step, SnapshotArgs).destination)
+        return self.open_repository(step_arguments(step, SnapshotArgs).destination)
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         gates: GateTable = {
@@ -333,7 +333,7 @@ class EsDriver(BaseDriver):
                 )
             context.release_override(CLUSTER, key)
 
-    def vault(self, destination: str | None) -> EsRepository:
+    def open_repository(self, destination: str | None) -> EsRepository:
         """Return the named repository, else the inventory's first, else the only registered one."""
         named = destination or next(iter(self._deployment.settings.snapshot_repositories), None)
         if named is None:

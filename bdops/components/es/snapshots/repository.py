@@ -228,7 +228,7 @@ class EsRepository:
 
     # -- acts --------------------------------------------------------------------------------------------------
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         # A restored global state cannot be verified later: it applies at once, and clients keep changing it.
         verifiable = not step_arguments(step, restore.RestoreKind).global_state
         actions = {

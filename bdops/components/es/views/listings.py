@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.es.state import EsState
 from bdops.components.es.views import tables
 from bdops.core.units import plural
-from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
+from bdops.diagnosis.attributes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.plugin.listing import Listing, Values
 
 

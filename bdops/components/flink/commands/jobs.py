@@ -52,10 +52,10 @@ def _change(
     destination: str | None = None,
 ) -> None:
     session = get_session(ctx)
-    request = Snapshots(session, "flink", selector).occasion()
+    request = Snapshots(session, "flink", selector).request_info()
 
     def targets(driver: Any, state: FlinkState, names: object) -> Sequence[Target]:
-        return plan(driver.vault(destination), state, request)
+        return plan(driver.open_repository(destination), state, request)
 
     options = {"accepted": accepted_risks(["flink"], risks)}
     plan_and_run(session, "flink", selector, targets, command=f"flink {command}", options=options)

@@ -65,7 +65,7 @@ class FlinkDriver(BaseDriver):
         self._seen: object = None
         self._changed_at = -math.inf
 
-    def vault(self, destination: str | None = None) -> SavepointRepository:
+    def open_repository(self, destination: str | None = None) -> SavepointRepository:
         return SavepointRepository.of(destination, self.cluster, self.neighbours)
 
     def read(self, *, timeout_s: float) -> FlinkState:
@@ -156,7 +156,7 @@ class FlinkDriver(BaseDriver):
         return replace(create, perform=perform, progress=progress)
 
     def _repository_action(self, step: Step, name: str) -> Action:
-        return self.vault(step_arguments(step, ListLocation).destination).act(step, name)
+        return self.open_repository(step_arguments(step, ListLocation).destination).action(step, name)
 
     def effects(self) -> Mapping[str, Effect]:
         stop = Destroys("the tasks of running jobs", self._stop_losses)
@@ -183,7 +183,7 @@ class FlinkDriver(BaseDriver):
         """Whether this upgrade stopped the job minutes ago. A change of the leader must not leave it stopped."""
         if not starting.id or not any(STOP in step.acts and step.args.get("id") == starting.id for step in query.job):
             return False
-        record = self.vault(starting.destination).files.find(starting.id)
+        record = self.open_repository(starting.destination).files.find(starting.id)
         age_s = (datetime.now(UTC) - record.taken_at).total_seconds() - (record.duration_s or 0) if record else 0
         return age_s < UPGRADE_GAP_S
 

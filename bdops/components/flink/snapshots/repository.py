@@ -117,7 +117,7 @@ class SavepointRepository:
     def deletion_order_constraint(self) -> str | None:
         return None
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         """Except for creation and deletion, each action checks for itself what is already done."""
         actions = {
             CREATE: self.files.creation(partial(self._save, stop=False)),
@@ -129,7 +129,7 @@ class SavepointRepository:
             COMPARE: recording_failures(Action(self._compare), self.mark, self._remove_drill),
             CLEAN_UP: snapshot_action(self._end_drill, abandon=self._drop_drill),
         }
-        return actions.get(name) or self.files.act(name)
+        return actions.get(name) or self.files.action(name)
 
     def _save(self, step: Step, context: ActionContext, *, stop: bool) -> None:
         saving = step_arguments(step, Saving)

@@ -12,8 +12,8 @@ from bdops.components.flink.state import (
 )
 from bdops.components.flink.views import lists
 from bdops.core.units import format_duration
+from bdops.diagnosis.attributes import Attributes, ChangeTracking
 from bdops.diagnosis.causes import Work
-from bdops.plugin.changes import Attributes, ChangeTracking
 from bdops.plugin.listing import Listing, Values
 
 LONG_PERIOD_S = 300

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, NameNodeState, ZkfcState
 from bdops.diagnosis.causes import Causation, Tier
 

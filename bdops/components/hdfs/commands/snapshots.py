@@ -35,7 +35,7 @@ def register(app: App) -> None:
         from bdops.snapshots import planning
 
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, destination)
-        occasion = snapshots.occasion()
+        occasion = snapshots.request_info()
         id = validate_snapshot_name(name or occasion.dated(snapshots.deployment.cluster))
         snapshots.change(
             "create", lambda repository: planning.create(require_directory_snapshots(repository), id, occasion, "of")
@@ -144,7 +144,7 @@ def register(app: App) -> None:
 
         where = f"file:{Path(folder).expanduser().absolute()}" if folder else "image"
         snapshots = Snapshots(get_session(ctx), "hdfs", selector, where)
-        occasion = snapshots.occasion()
+        occasion = snapshots.request_info()
         id = validate_name(name or occasion.dated(f"{snapshots.deployment.cluster}-image"))
         snapshots.change("image", lambda repository: planning.create(repository, id, occasion, "the newest image, to"))
 
@@ -252,7 +252,7 @@ def register(app: App) -> None:
                     planning.compare_restored(repository, record, request.inside, request.target(record), files)
                 )
                 return
-            plan = driver.restore_plan(record, request, snapshots.occasion(), checksums=files)
+            plan = driver.restore_plan(record, request, snapshots.request_info(), checksums=files)
             if plan.targets:
                 snapshots.carry_out("restore", lambda *_: plan.proposal, site=site)
                 return

@@ -320,7 +320,7 @@ class HdfsDriver(BaseDriver):
         return self._copying(step_arguments(step, copying.CopyArgs)).action(name)
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
-        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
+        return self.open_repository(step_arguments(step, SnapshotArgs).destination).action(step, name)
 
     def _is_shut_down(self, state: HdfsState, step: Step, baseline: Mapping[str, Any]) -> Progress:
         assert step.instance is not None
@@ -417,7 +417,7 @@ class HdfsDriver(BaseDriver):
         read_full = partial(self._read_all, request_timeout(READ_LIMIT_S), HdfsDriver._surveyed)
         return decommission_steps.Decommissioner.of(self._deployment, self._pool, read_full)
 
-    def vault(self, destination: str | None) -> Repository:
+    def open_repository(self, destination: str | None) -> Repository:
         """Return the snapshots of the given directory, the inventory's first one, or the only snapshottable one.
 
         The destinations `image` and `file:DIRECTORY` select NameNode images on this machine.

@@ -78,13 +78,13 @@ class ImageRepository(FileRepository):
             ends.check()
         return f"{format_size(record.size_bytes or 0)}, SHA-256 and length verified"
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         actions: Mapping[str, Action] = {
             CREATE: self.creation(self._create),
             RESTORE_TEST: self.testing(Action(self._restore_test)),
             COMPARE: self.testing(Action(self._compare)),
         }
-        return actions.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.action(self, step, name)
 
     def _create(self, step: Step, context: ActionContext) -> None:
         self.files.create(step_arguments(step, CreateArgs), lambda requested: self._download(requested, context))

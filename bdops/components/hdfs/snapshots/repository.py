@@ -43,8 +43,8 @@ from bdops.snapshots.record import (
     RESTORE_TEST,
     Reliance,
     SnapshotRecord,
-    left_out_since,
     mark_progress,
+    missing_from_newest,
     newest_good,
     snapshot_action,
 )
@@ -86,7 +86,7 @@ class HdfsRepository:
         return self._records(self.root())
 
     def gone(self, records: Sequence[SnapshotRecord]) -> Mapping[str, bool]:
-        return left_out_since(records)
+        return missing_from_newest(records)
 
     def census(self, records: Sequence[SnapshotRecord]) -> Mapping[str, Measurements]:
         """Use the counts from a snapshot's creation, and count a snapshot that has none."""
@@ -179,7 +179,7 @@ class HdfsRepository:
         path = calls.snapshot_path(self.destination, record.id)
         return str(check_snapshot_blocks(self.service, path, Sample("", 0, 0), patience))
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         """Return the named action.
 
         An aborted job keeps a created snapshot, but removes the copies of a restore test.

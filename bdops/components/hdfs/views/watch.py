@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.hdfs.state import HdfsState, name_of
 from bdops.components.hdfs.views import lists
 from bdops.core.report import Report
-from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
+from bdops.diagnosis.attributes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.plugin.listing import Listing, Values
 
 

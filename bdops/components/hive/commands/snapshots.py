@@ -35,7 +35,7 @@ def register(app: App) -> None:
         from bdops.snapshots.directory import validate_name
 
         snapshots = Snapshots(get_session(ctx), "hive", selector, destination)
-        asked = snapshots.occasion()
+        asked = snapshots.request_info()
         id = validate_name(name or asked.dated(snapshots.deployment.cluster))
         snapshots.change("create", lambda repository: planning.plan_create(repository, id, asked))
 

@@ -127,7 +127,7 @@ class HiveDriver(BaseDriver):
     def outdated(self, state: HiveState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         return fix.outdated(self._deployment, steps)
 
-    def vault(self, destination: str | None) -> HiveRepository:
+    def open_repository(self, destination: str | None) -> HiveRepository:
         return HiveRepository.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 
     def actions(self, step: Step) -> ActionTable:
@@ -148,7 +148,7 @@ class HiveDriver(BaseDriver):
         }
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
-        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
+        return self.open_repository(step_arguments(step, SnapshotArgs).destination).action(step, name)
 
     def effects(self) -> Mapping[str, Effect]:
         stop = Destroys("sessions, statements that were not drained, and compactions in progress", self._stop_losses)

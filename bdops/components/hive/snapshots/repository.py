@@ -58,7 +58,7 @@ class HiveRepository(FileRepository):
             self.files.verify(record)
         return {key: record.state.get(key) for key in SHOWN}
 
-    def census_of(self, record: SnapshotRecord) -> Measurements:
+    def measure_snapshot(self, record: SnapshotRecord) -> Measurements:
         """Return what a dump contains. If its databases are not listed, only their count reveals a dropped one."""
         rows, databases = record.state.get("rows", {}), record.state.get(DATABASES)
         measures = (
@@ -72,9 +72,9 @@ class HiveRepository(FileRepository):
         )
         return Measurements(measures, lists_all=None if databases is None else "database ")
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         actions = {CREATE: self.creation(self._create), RESTORE_TEST: self.testing(Action(self._drill))}
-        return actions.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.action(self, step, name)
 
     def _create(self, step: Step, context: ActionContext) -> None:
         with suppress(BdopsError):  # The dump itself reports any real failure.

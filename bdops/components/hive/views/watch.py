@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from bdops.components.hive.state import HiveState
 from bdops.components.hive.views import lists
-from bdops.plugin.changes import Attributes, ChangeTracking
+from bdops.diagnosis.attributes import Attributes, ChangeTracking
 from bdops.plugin.listing import Listing, Values
 
 

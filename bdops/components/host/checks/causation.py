@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.components.host.checks.services import NOT_SERVING
 from bdops.components.host.state import HostState
 from bdops.diagnosis.causes import Causation, Tier

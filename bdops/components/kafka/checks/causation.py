@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bdops.checks.survey import Outage
+from bdops.checks.outage import Outage
 from bdops.components.kafka.state import KafkaState
 from bdops.diagnosis.causes import Causation, Tier
 from bdops.errors import Unreachable

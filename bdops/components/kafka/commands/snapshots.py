@@ -62,7 +62,7 @@ def register(app: App) -> None:
 
         session = get_session(ctx)
         snapshots = Snapshots(session, "kafka", selector, destination)
-        deployment, occasion = snapshots.deployment, snapshots.occasion()
+        deployment, occasion = snapshots.deployment, snapshots.request_info()
         if not destination and not deployment.settings.snapshot_dir:
             session.say("note: the snapshot stays on this machine; set `snapshot_dir` to use shared storage")
         id = validate_name(name or occasion.dated(deployment.cluster))
@@ -147,7 +147,7 @@ def register(app: App) -> None:
         snapshots = Snapshots(get_session(ctx), "kafka", selector, destination)
         snapshots.change(
             "restore",
-            lambda repository: planning.restore(repository, snapshot, selection, snapshots.occasion()),
+            lambda repository: planning.restore(repository, snapshot, selection, snapshots.request_info()),
             detailed_exitcode=detailed_exitcode,
             accepted=accepted_risks(["kafka"], accept_risk),
         )

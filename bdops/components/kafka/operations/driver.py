@@ -199,7 +199,7 @@ class KafkaDriver(BaseDriver):
         return self.read(timeout_s=request_timeout(READ_TIMEOUT_S))
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
-        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
+        return self.open_repository(step_arguments(step, SnapshotArgs).destination).action(step, name)
 
     def _operation(self, item: operations.Operation) -> Action:
         return Action(partial(item.perform, self._deployment), abandon=partial(item.describe_remains, self._deployment))
@@ -342,7 +342,7 @@ class KafkaDriver(BaseDriver):
         existing = {name for name, _ in leaders.partitions(cluster)}
         return None if not before or existing & before.keys() else "their topics were deleted"
 
-    def vault(self, destination: str | None) -> KafkaRepository:
+    def open_repository(self, destination: str | None) -> KafkaRepository:
         """Return the snapshot repository in the given directory, the inventory's, or the default one."""
         return KafkaRepository.of(destination or self._deployment.settings.snapshot_dir, self._deployment)
 

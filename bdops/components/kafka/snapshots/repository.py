@@ -76,7 +76,7 @@ class KafkaRepository(FileRepository):
                 return replace(record, status="failed", error=e.message)
         return record
 
-    def census_of(self, record: SnapshotRecord) -> Measurements:
+    def measure_snapshot(self, record: SnapshotRecord) -> Measurements:
         try:
             with self.files.opened(record) as source:
                 data = source.read()
@@ -112,7 +112,7 @@ class KafkaRepository(FileRepository):
                 by_time |= {(group, p): at for p, at in offsets.items()}
         return Logs(ranges=ranges, by_time=by_time)
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         # Restored offsets cannot be verified later, because consumers advance them as soon as they start.
         is_verifiable = step_arguments(step, StepKind).kind != "offsets"
         actions: Mapping[str, Action] = {
@@ -121,7 +121,7 @@ class KafkaRepository(FileRepository):
             RESTORE_TEST: self.testing(snapshot_action(self._test_restore, _restore_test_progress)),
             COMPARE: self.testing(Action(self._compare)),
         }
-        return actions.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.action(self, step, name)
 
     def _restored(self, step: Step) -> Progress:
         args = step_arguments(step, Restoring)

@@ -8,7 +8,7 @@ from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.state import KafkaState, split_partition
 from bdops.components.kafka.views import lists
 from bdops.core.units import plural
-from bdops.plugin.changes import SETTING, Attributes, ChangeTracking
+from bdops.diagnosis.attributes import SETTING, Attributes, ChangeTracking
 from bdops.plugin.listing import Listing, Values
 
 

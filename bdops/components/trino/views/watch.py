@@ -23,8 +23,8 @@ from bdops.components.trino.state import (
 from bdops.components.trino.views import lists
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_size
+from bdops.diagnosis.attributes import Attributes, ChangeTracking
 from bdops.diagnosis.causes import Work
-from bdops.plugin.changes import Attributes, ChangeTracking
 from bdops.plugin.listing import Listing, Values
 
 _QUERY_ID = re.compile(r"\d{8}_\d{6}_\d{5,}_\w{5}")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.yarn import facts
 from bdops.components.yarn.state import YarnState
 from bdops.components.yarn.views import reports
-from bdops.plugin.changes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
+from bdops.diagnosis.attributes import PROCESS, SETTING, Attributes, ChangeTracking, StartTime
 from bdops.plugin.listing import Listing, Values
 
 

@@ -51,7 +51,7 @@ def register(app: App) -> None:
         from bdops.snapshots.directory import validate_name
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
-        request = snapshots.occasion()
+        request = snapshots.request_info()
         id = validate_name(name or request.dated(snapshots.deployment.cluster))
         accepted = accepted_risks(["zk"], accept_risk)
         snapshots.carry_out(
@@ -147,7 +147,7 @@ def register(app: App) -> None:
                 "snapshot, use `bdops zk snapshot drill`.",
             )
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
-        request = snapshots.occasion()
+        request = snapshots.request_info()
         if empty_ensemble:
             snapshots.carry_out(
                 "restore", lambda driver, state: driver.rebuilding(destination, snapshot, request), nameless=True
@@ -210,7 +210,7 @@ def register(app: App) -> None:
         from bdops.components.zk.snapshots.risks import IMPORT_NOT_SAVED
 
         snapshots = Snapshots(get_session(ctx), "zk", selector, destination)
-        accepted, request = accepted_risks(["zk"], accept_risk), snapshots.occasion()
+        accepted, request = accepted_risks(["zk"], accept_risk), snapshots.request_info()
 
         def plan(driver: Any, state: Any) -> Proposal:
             saves = (

@@ -148,7 +148,7 @@ class ZkDriver(BaseDriver):
     def actions(self, step: Step) -> ActionTable:
         return {
             restart.VERIFY_WRITE: lambda: Action(self._verify_write),
-            members.RECONFIGURE: lambda: self._reconfigurer().act(),
+            members.RECONFIGURE: lambda: self._reconfigurer().action(),
             purge.PURGE: lambda: Action(purge.Purger(self._pool, self._instances[step.name]).perform),
             **{name: partial(self._rebuild_action, step, name) for name in restart.REBUILD_ACTS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
@@ -158,14 +158,14 @@ class ZkDriver(BaseDriver):
         return ZkLosses(self._deployment, self._pool).effects()
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
-        return self.vault(step_arguments(step, SnapshotArgs).destination).act(step, name)
+        return self.open_repository(step_arguments(step, SnapshotArgs).destination).action(step, name)
 
     def _rebuild_action(self, step: Step, name: str) -> Action:
         from bdops.components.zk.snapshots.rebuild import Rebuild, RebuildArgs
 
         args = step_arguments(step, RebuildArgs)
-        repository = self.vault(args.destination)
-        return Rebuild(self._deployment, self._pool, self.rules, args).act(name, lambda: repository.file(args.id))
+        repository = self.open_repository(args.destination)
+        return Rebuild(self._deployment, self._pool, self.rules, args).action(name, lambda: repository.file(args.id))
 
     def _reconfigurer(self) -> Reconfigurer:
         from bdops.components.zk.operations.reconfigure import Reconfigurer
@@ -191,7 +191,7 @@ class ZkDriver(BaseDriver):
             context.say(f"{path} created, read and deleted on {ensemble.short_name(step.instance)}")
             break
 
-    def vault(self, destination: str | None) -> ZkRepository:
+    def open_repository(self, destination: str | None) -> ZkRepository:
         """Return the repository in `destination`, or else in the inventory's or the default directory."""
         from bdops.components.zk.snapshots.repository import ZkRepository
 
@@ -201,14 +201,14 @@ class ZkDriver(BaseDriver):
         """Plan the restore of an ensemble that has lost its data."""
         from bdops.components.zk.snapshots.planning import plan_rebuild
 
-        return plan_rebuild(self.vault(destination), self._pool, snapshot, request)
+        return plan_rebuild(self.open_repository(destination), self._pool, snapshot, request)
 
     def replacing(self, destination: str | None, snapshot: str, state: ZkState, request: RequestInfo) -> Proposal:
         """Plan the replacement of a serving ensemble's tree with a snapshot."""
         from bdops.components.zk.snapshots.planning import plan_restore
         from bdops.snapshots.targets import find_good
 
-        repository = self.vault(destination)
+        repository = self.open_repository(destination)
         record = find_good(repository.records(), snapshot)
         repository.verify(record)
         restarts = self.targets(state, [i.name for i in self._deployment.instances], "restart")

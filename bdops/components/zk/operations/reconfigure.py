@@ -48,7 +48,7 @@ class Reconfigurer:
     read: Callable[[], ZkState]
     rules: RestartRules
 
-    def act(self) -> Action:
+    def action(self) -> Action:
         return Action(self._change)
 
     def obstacles(self, step: Step) -> tuple[Reason, ...]:

@@ -246,7 +246,7 @@ class Rebuild:
     rules: RestartRules
     args: RebuildArgs
 
-    def act(self, name: str, file: Callable[[], Path]) -> Action:
+    def action(self, name: str, file: Callable[[], Path]) -> Action:
         """Return an action by name. Each is safe to repeat. `file` returns the local path of the snapshot."""
         actions = {
             STOP: Action(lambda _, context: self._stop(context), abandon=lambda _: self._roll_back()),

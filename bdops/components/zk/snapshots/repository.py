@@ -111,7 +111,7 @@ class ZkRepository(FileRepository):
                 raise OperationFailed(why, where=self.destination, code="BACKUP_DAMAGED") from None
         return summary
 
-    def census_of(self, record: SnapshotRecord) -> Measurements:
+    def measure_snapshot(self, record: SnapshotRecord) -> Measurements:
         state = record.state
         refilled = state.get(REFILLED, ())
         tree = Measurement("the tree", "znodes", _non_ephemeral_count(state), refilled="/" in refilled)
@@ -164,7 +164,7 @@ class ZkRepository(FileRepository):
                 f"the snapshot is incomplete or damaged: {e}", where=str(where), code="BACKUP_DAMAGED"
             ) from None
 
-    def act(self, step: Step, name: str) -> Action:
+    def action(self, step: Step, name: str) -> Action:
         kind = step_arguments(step, StepKind)
         imports, restores = kind.export is not None, kind.restored_zxid is not None
         actions: Mapping[str, Action] = {
@@ -177,7 +177,7 @@ class ZkRepository(FileRepository):
             COMPARE: Action(self._compare_restored) if restores else self.testing(Action(self._compare)),
             RESTORE: Action(self._import) if imports else Action(self._restore, abandon=self._require_not_partial),
         }
-        return actions.get(name) or FileRepository.act(self, step, name)
+        return actions.get(name) or FileRepository.action(self, step, name)
 
     def _restore(self, step: Step, context: ActionContext) -> None:
         file = self._planned_file(step)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.state import ZkState
 from bdops.components.zk.views import reports
-from bdops.plugin.changes import Attributes, ChangeTracking
+from bdops.diagnosis.attributes import Attributes, ChangeTracking
 from bdops.plugin.listing import Listing, Values
 
 

@@ -115,5 +115,5 @@ def test_a_worker_that_takes_work_again_is_drained_again_before_its_stop(
         deployment = deployment_of("trino", {"port": port, "hosts": ["node1"]})
         name = deployment.instances[0].name
         step = Step(id="1", component="trino", name=name, instance=name, acts=(restart.DRAIN, verb))
-        undone = TrinoDriver(deployment).act(step, restart.DRAIN).undone
+        undone = TrinoDriver(deployment).action(step, restart.DRAIN).undone
         assert bool(undone and undone(step)) is again

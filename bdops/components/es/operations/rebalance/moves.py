@@ -105,11 +105,11 @@ class MoveProgress:
     primary: str | None = None
 
     @property
-    def takers(self) -> tuple[str, ...]:
+    def receivers(self) -> tuple[str, ...]:
         return self.move.added
 
     @property
-    def givers(self) -> tuple[str, ...]:
+    def senders(self) -> tuple[str, ...]:
         return (self.primary or self.move.source,)
 
 

@@ -87,11 +87,11 @@ class MoveStatus:
         return len(self.replicas) > max(len(self.move.old), len(self.move.new))
 
     @property
-    def takers(self) -> tuple[int, ...]:
+    def receivers(self) -> tuple[int, ...]:
         return self.move.added
 
     @property
-    def givers(self) -> tuple[int, ...]:
+    def senders(self) -> tuple[int, ...]:
         """The leader, once per new replica, because every copy comes from it."""
         return () if self.leader is None else (self.leader,) * len(self.move.added)
 

@@ -201,7 +201,7 @@ def test_the_previous_value_is_recorded_before_allocation_is_changed(server: Ser
     context: Any = SimpleNamespace(
         say=CONTEXT.say, record_override=borrow, override=lambda *override: None, timeout_s=5.0
     )
-    acting.act(step(), ALLOCATION_PRIMARIES).perform(replace(step(), instance="prod/es/node1"), context)
+    acting.action(step(), ALLOCATION_PRIMARIES).perform(replace(step(), instance="prod/es/node1"), context)
     assert noted == [("cluster", f"persistent/{ENABLE}", None, "primaries", [])]
     assert [body for *_, body in server.sent] == [{"persistent": {ENABLE: "primaries"}}]
 
@@ -318,7 +318,7 @@ def test_an_opensearch_restore_omits_unsupported_parameters(server: Server, node
 def test_a_snapshot_is_made(server: Server, node: Node) -> None:
     body = create_body(["orders", "logs-*"], {"kind": "x"}, partial=True)
     with pytest.raises(OperationFailed, match="the snapshot n/1 is gone"):
-        EsRepository("s 3", lambda: node).act(new := step(body=body), CREATE).perform(new, CONTEXT)
+        EsRepository("s 3", lambda: node).action(new := step(body=body), CREATE).perform(new, CONTEXT)
     assert server.sent == [
         ("PUT", f"{REPOSITORY}/n%2F1", {"wait_for_completion": "false"}, body),
         ("POST", f"{REPOSITORY}/_verify", {}, None),
@@ -329,7 +329,7 @@ def test_a_restored_copy_is_deleted_once_another_snapshot_has_ended(server: Serv
     server.error = "Cannot delete indices that are being snapshotted: [[drill-orders/x]]. Try again after snapshot"
     context: Any = SimpleNamespace(waiting=lambda text: None, wait=lambda seconds: setattr(server, "error", ""))
     cleaning = step(indices=["orders"], prefix="drill-")
-    EsRepository("s 3", lambda: node).act(cleaning, CLEAN_UP).perform(cleaning, context)
+    EsRepository("s 3", lambda: node).action(cleaning, CLEAN_UP).perform(cleaning, context)
     assert [(method, path) for method, path, *_ in server.sent] == [("DELETE", "/drill-orders")] * 2
 
 

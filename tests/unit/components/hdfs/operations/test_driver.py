@@ -81,7 +81,7 @@ class TestShutdown:
 
         def run_shutdown(port: int) -> bool:
             hdfs = driver_for(instance("datanode", ipc_port=port))
-            shutdown = hdfs.act(SHUTDOWN, "shutdown-upgrade")
+            shutdown = hdfs.action(SHUTDOWN, "shutdown-upgrade")
             shutdown.perform(SHUTDOWN, context)
             state = read_exactly(hdfs._deployment, frozenset(), timeout_s=1)
             assert shutdown.progress is not None
@@ -150,7 +150,7 @@ class TestFailover:
                 instance("namenode", OTHER, rpc_port=second, http_port=free_port()),
                 instance("zkfc", OTHER, rpc_port=zkfc),
             )
-            hdfs.act(FAILOVER, "failover").perform(FAILOVER, context)
+            hdfs.action(FAILOVER, "failover").perform(FAILOVER, context)
 
     def test_the_standbys_controller_gets_the_request(self, monkeypatch: pytest.MonkeyPatch) -> None:
         asked: list[str] = []

@@ -18,7 +18,7 @@ from bdops.components.hive.operations.kill import Kill
 from bdops.components.hive.state import Compaction, HiveState, Process, Query, Server
 from bdops.core.gate import Permission
 from bdops.core.plan import Step
-from bdops.jobs.losses import judge_plan, measure_plan, unrequested
+from bdops.jobs.losses import evaluate_plan, measure_plan, unrequested
 from bdops.transport.ssh.pool import SshPool
 from tests.support.answers import deployment_of
 from tests.support.canaries import ODD_NAME
@@ -144,7 +144,7 @@ def test_a_restart_needs_consent_while_somebody_can_request_a_compaction(
 ) -> None:
     driver = driver_for(replace(state, compactions=(DONE,)), monkeypatch)
     steps = [Step(id=name, component="hive", name=name, instance=name, acts=("restart",)) for name in (M1, M2)]
-    verdicts = judge_plan("hive restart", steps, measure_plan({"hive": driver}, steps, ()), ())
+    verdicts = evaluate_plan("hive restart", steps, measure_plan({"hive": driver}, steps, ()), ())
     assert [(step.name, [r.rule for r in answer.reasons]) for step, answer in verdicts] == [
         (name, ["HIVE_MANUAL_COMPACTION"]) for name in refused
     ]
