@@ -115,7 +115,9 @@ def test_leaderships_leave_a_broker_and_come_back_with_the_order_of_replicas(
     assert len(ledger) == 1
     # Another process takes over.
     other = KafkaDriver(lab.deployment("kafka"))
-    assert other.action(move_step, restart.ELECT_PREFERRED).once_per_run, "a state does not tell that elections were held"
+    assert other.action(move_step, restart.ELECT_PREFERRED).once_per_run, (
+        "a state does not tell that elections were held"
+    )
     other.action(move_step, restart.ELECT_PREFERRED).perform(move_step, Context(other, ledger, move_step.id))
     eventually(lambda: done(other, move_step, restart.ELECT_PREFERRED), 10)
     assert ledger == {}

@@ -359,18 +359,18 @@ class EsDriver(BaseDriver):
             self._set(level, name, override.previous, CALL_S)
         return None
 
-    def clear(self, leftover: StaleSetting) -> None:
-        if leftover.key == VOTING_EXCLUSIONS:
+    def clear(self, setting: StaleSetting) -> None:
+        if setting.key == VOTING_EXCLUSIONS:
             self.entry().calls(timeout_s=CALL_S).cluster.delete_voting_config_exclusions(wait_for_removal=False)
-        elif leftover.object != CLUSTER:
+        elif setting.object != CLUSTER:
             self.entry().calls(timeout_s=CALL_S).indices.put_settings(
-                index=leftover.object,
-                settings={leftover.key: None},
+                index=setting.object,
+                settings={setting.key: None},
                 ignore_unavailable=True,
                 **_server_timeouts(CALL_S),
             )
         else:
-            level, _, name = leftover.key.partition("/")
+            level, _, name = setting.key.partition("/")
             if level == "defaults":
                 raise OperationFailed(
                     f"{name} is set in elasticsearch.yml", hint="Change the file, and restart the node."

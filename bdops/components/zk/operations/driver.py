@@ -263,5 +263,5 @@ class ZkDriver(BaseDriver):
             for path, owner in probes.items()
         )
 
-    def clear(self, leftover: StaleSetting) -> None:
-        delete_probe(self._deployment.instances, leftover.object, timeout_s=request_timeout(PROBES_TIMEOUT_S))
+    def clear(self, setting: StaleSetting) -> None:
+        delete_probe(self._deployment.instances, setting.object, timeout_s=request_timeout(PROBES_TIMEOUT_S))
