@@ -41,7 +41,11 @@ def check_active(state: HdfsState, limits: Limits) -> Verdict:
             f"{len(active)} NameNodes are active: {roles}", findings, metrics, advice=[diagnose_split_brain(active)]
         )
     findings = tuple(
-        instance_finding(n.instance, severity_of(n, Severity.CRITICAL), n.state or n.error or "unknown")
+        instance_finding(
+            n.instance,
+            severity_of(n, Severity.CRITICAL),
+            f"no NameNode is active; this one is {n.state}" if n.state else n.error or "unknown",
+        )
         for n in nodes
         if n.state != "observer"
     )

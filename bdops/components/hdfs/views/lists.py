@@ -273,11 +273,16 @@ class BlockFilter:
             or (self.corrupt and (block.corrupt or bool(block.corrupt_on)))
         )
 
+    def describe(self) -> str:
+        """Name the selected blocks, as in "missing or corrupt blocks"."""
+        flags = {"under-replicated": self.under_replicated, "missing": self.missing, "corrupt": self.corrupt}
+        return f"{' or '.join(kind for kind, selected in flags.items() if selected)} blocks".lstrip()
+
 
 def blocks(source: Iterable[BlockState], only: BlockFilter) -> Report:
     """List the blocks lazily, so that the table streams."""
     rows = (_block_row(b) for b in source if only.matches(b))
-    return Report(tables=(Table(name="blocks", columns=_BLOCKS, rows=rows, empty="no blocks"),))
+    return Report(tables=(Table(name="blocks", columns=_BLOCKS, rows=rows, empty=f"no {only.describe()}"),))
 
 
 def _block_row(b: BlockState) -> dict[str, Any]:

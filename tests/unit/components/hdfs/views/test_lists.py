@@ -12,7 +12,7 @@ from bdops.components.hdfs.operations.usage.quotas import quota_list
 from bdops.components.hdfs.operations.usage.small_files import count_files, small_files_report
 from bdops.components.hdfs.snapshots.calls import Entry
 from bdops.components.hdfs.state import QuotaUse, VolumeState
-from bdops.components.hdfs.views.lists import datanodes
+from bdops.components.hdfs.views.lists import BlockFilter, blocks, datanodes
 from tests.support.hdfs.states import healthy, volume, with_datanode
 
 MB = 1 << 20
@@ -56,3 +56,9 @@ def test_small_files_and_empty_directories_are_summed_by_directory() -> None:
         ("/b", 2, 0),
         ("/a", 1, 0),
     ]
+
+
+def test_an_empty_block_list_names_its_filter() -> None:
+    filters = (BlockFilter(), BlockFilter(under_replicated=True), BlockFilter(missing=True, corrupt=True))
+    messages = [blocks((), only).tables[0].empty for only in filters]
+    assert messages == ["no blocks", "no under-replicated blocks", "no missing or corrupt blocks"]
