@@ -106,7 +106,8 @@ def records_report(records: Sequence[SnapshotRecord], now: datetime, destination
     facts = {
         "destination": destination,
         "newest good": f"{good.id}, {format_duration((now - good.taken_at).total_seconds())} old" if good else None,
-        "newest proved": tested.id if tested else None,
+        "newest tested": tested.id if tested else None,
+        "_newest proved": tested.id if tested else None,  # The established JSON key.
     }
     return Report(
         facts=facts,

@@ -27,7 +27,7 @@ Condition = Literal[
 
 ZXID = "0x300010000"
 ERRORS = {
-    "looking": ("the server is not serving requests: it has no quorum", "ZK_NOT_SERVING"),
+    "looking": ("it is running, but has not joined a quorum yet", "ZK_NOT_SERVING"),
     "refused": ("connection refused: nothing listens there", "ZK_REFUSED"),
     "silent": ("accepts connections, but did not answer", "ZK_SILENT"),
     "garbage": ("the answer to srvr is not ZooKeeper's", "ZK_GARBAGE"),

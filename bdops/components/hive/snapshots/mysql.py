@@ -206,7 +206,7 @@ def restore(database: Database, file: Path, folder: Path, schema: str, *, timeou
     try:
         mysql.run(owner, script, timeout_s=timeout_s, options=["--binary-mode"])
     except NotAuthorised as e:
-        raise OperationFailed(f"the dump needs privileges that a drill does not grant: {e.message}") from None
+        raise OperationFailed(f"the dump needs privileges that a restore test does not grant: {e.message}") from None
     _uppercase_table_names(owner, timeout_s)
     return Restored(owner)
 
@@ -249,7 +249,7 @@ def _driver_in(folders: Sequence[Path]) -> tuple[Path, tuple[str, str, str]]:
             for jar in sorted(folder.glob(pattern)):
                 return jar, text
     raise ConfigError(
-        "a drill starts a metastore, but there is no JDBC driver jar for MySQL or MariaDB",
+        "a restore test starts a metastore, but there is no JDBC driver jar for MySQL or MariaDB",
         hint="Add its directory to Hive's `class_path` in the inventory, or run `apt-get install libmariadb-java`.",
         code="HIVE_NO_DRIVER",
     )

@@ -65,7 +65,7 @@ def javac_for(java_program: str, schema_version: str) -> Path | None:
         raise ConfigError(
             f"a metastore for schema {schema_version} would listen on all addresses. bdops needs javac to prevent that",
             where=str(javac),
-            hint="set JAVA_HOME to a JDK, and run the drill again",
+            hint="set JAVA_HOME to a JDK, and run the restore test again",
         )
     return javac
 
@@ -76,7 +76,7 @@ def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Co
     if not re.fullmatch(SCHEMA, expected.schema):
         raise OperationFailed("its record has no valid schema name", where=args.id, hint="Take a new snapshot.")
     if expected.lacks:
-        hint = "drill an older snapshot. If all lack it, check the live database with `schematool -validate`"
+        hint = "test an older snapshot. If all lack it, check the live database with `schematool -validate`"
         raise OperationFailed(f"the dump lacks {format_list(expected.lacks)}", where=args.id, hint=hint)
     temp_server.remove(folder)
     folder.mkdir(parents=True, mode=0o700)
@@ -87,7 +87,7 @@ def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Co
         database = restored.database
         if restored.left_out:
             context.say(
-                f"not restored, as the drill lacks their rights, roles or extensions: "
+                f"not restored, as the restore test lacks their rights, roles or extensions: "
                 f"{format_list(restored.left_out, 5)}"
             )
         counts = ", ".join(f'(SELECT count(*) FROM {expected.schema}."{name}") AS "{name}"' for name in expected.rows)
@@ -107,7 +107,7 @@ def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Co
         )
     except Unreachable as e:
         # The log is deleted with the directory, so quote it now.
-        hint = "run the drill again, and look at this machine's memory and disk"
+        hint = "run the restore test again, and look at this machine's memory and disk"
         raise temp_server.start_failure(folder, f"a temporary server stopped answering: {e.message}", hint) from None
     finally:
         temp_server.remove(folder)
@@ -119,7 +119,7 @@ def run_restore_test(args: RestoreTestArgs, kind: Kind, file: Path, expected: Co
     if (len(names), tables) != (due["databases"], due["tables"]):
         wrong.append(f"the metastore lists {len(names)} databases and {tables} tables, and there are {due}")
     if unusable:
-        hint = "drill an older snapshot, and check the live database with `schematool -validate`"
+        hint = "test an older snapshot, and check the live database with `schematool -validate`"
         raise OperationFailed(f"a metastore starts on it, but {unusable}", where=args.id, hint=hint)
     if wrong:
         raise OperationFailed(f"the restored database differs: {'; '.join(wrong)}", where=args.id, code="DRILL_DIFFERS")
@@ -248,6 +248,8 @@ def start_metastore(
         probe.settimeout(2)
         if probe.connect_ex((ANOTHER_ADDRESS, port)) == 0:
             raise OperationFailed(
-                "the temporary metastore listens on all addresses, so the drill ends", hint=hint, code="DRILL_NO_START"
+                "the temporary metastore listens on all addresses, so the restore test ends",
+                hint=hint,
+                code="DRILL_NO_START",
             )
     return instance

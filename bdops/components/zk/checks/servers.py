@@ -83,7 +83,7 @@ def _diagnose_down(state: ZkState) -> list[Advice | Hint | None]:
     return [
         diagnosis.diagnose_closed_port(state, unreachable)
         or diagnosis.diagnose_unreachable(state, unreachable)
-        or Advice("zk.server.down", instance=min(unreachable))
+        or Advice("zk.server.down", servers=sorted(map(short_name, unreachable)), instance=min(unreachable))
     ]
 
 

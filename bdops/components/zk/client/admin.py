@@ -55,9 +55,7 @@ class AdminServer:
             raise self._garbage(command, repr(body[:40]))
         error = data.get("error")
         if error and NOT_SERVING in str(error):
-            raise Unreachable(
-                "the server is not serving requests: it has no quorum", where=self.where, code="ZK_NOT_SERVING"
-            )
+            raise Unreachable("it is running, but has not joined a quorum yet", where=self.where, code="ZK_NOT_SERVING")
         if error:
             raise Unreachable(f"{command} failed: {error}", where=self.where, code="ZK_COMMAND_FAILED")
         return data

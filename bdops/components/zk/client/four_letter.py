@@ -129,7 +129,7 @@ def _empty_response_error(word: str, where: str, tls: bool) -> BdopsError:
 def expect(response: str, marker: str, *, word: str, where: str) -> str:
     """Return the response if it contains `marker`. Otherwise raise Unreachable (ZK_NOT_SERVING or ZK_GARBAGE)."""
     if NOT_SERVING in response:
-        raise Unreachable("the server is not serving requests: it has no quorum", where=where, code="ZK_NOT_SERVING")
+        raise Unreachable("it is running, but has not joined a quorum yet", where=where, code="ZK_NOT_SERVING")
     if marker not in response:
         raise _garbage(word, response.encode(), where)
     return response

@@ -1,5 +1,5 @@
 zk.server.down:
-  text: Find out from the log why the server stopped, then start it.
+  text: "Start {servers:list}, after you have found the cause of the stop in the log."
   command: [bdops, logs, "{instance}"]
   warning: Do not stop another server.
 zk.server.hung:

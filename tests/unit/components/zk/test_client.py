@@ -323,4 +323,4 @@ class TestReading:
             server = read_one(client_port=client, admin_port=None)
         assert server.serving is False
         assert server.error is not None
-        assert "no quorum" in server.error
+        assert "not joined a quorum" in server.error
