@@ -18,7 +18,7 @@ MAX_COUNT, MAX_NUMBER = 2**31 - 1, 2**63 - 1
 
 SelectorArgument = Annotated[
     str | None,
-    typer.Argument(metavar="[SELECTOR]", help="Hosts or instances: prod/kafka/node[2-4], rack:r1, @role, !x, &y."),
+    typer.Argument(metavar="[SELECTOR]", help="Hosts or instances: prod, node[2-4], rack:r1, @role, !x, &y."),
 ]
 
 

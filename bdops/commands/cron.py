@@ -61,7 +61,8 @@ JitterOption = Annotated[
         "--jitter",
         metavar="TIME",
         parser=parse_time,
-        help="Delay each run by up to this time. The delay is fixed per machine.",
+        help="Delay each run by up to this time. The delay is fixed per machine (default: 30s).",
+        show_default=False,
     ),
 ]
 
@@ -107,6 +108,8 @@ def install(
 
     A lock prevents overlapping runs, and each run has a time limit. A run prints output, which cron mails, only if
     there is something to report.
+
+    Example: bdops cron install --every 5m -- check prod --record --only-changes
 
     Example: bdops cron install --name snapshot --at 03:10 -- zk snapshot create prod/zk --yes
     """

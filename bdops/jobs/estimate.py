@@ -48,7 +48,7 @@ def estimate_job(job: str, plan: Plan, state: JobState, status: str) -> JobEstim
         done=sum(state.step(s.id).done for s in counted),
         steps=len(counted),
         current=tuple(
-            f"{s.name}: {state.step(s.id).last_announced or 'gate'}"
+            f"{s.name}: {state.step(s.id).last_announced or 'safety check'}"
             for s in plan.steps
             if state.step(s.id).started and not state.step(s.id).done
         ),

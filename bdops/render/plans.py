@@ -106,7 +106,8 @@ def _waves_table(plan: Plan) -> Table:
         for number, wave in enumerate(plan.waves, start=1)
         for s in wave
     ]
-    return Table(name="waves", columns=_STEP_COLUMNS, rows=rows, empty="", fold="name")
+    title = "Steps (a gate is a safety check)" if any(GATE in step.acts for step in plan.steps) else None
+    return Table(name="waves", title=title, columns=_STEP_COLUMNS, rows=rows, empty="", fold="name")
 
 
 def losses_table(plan: Plan) -> Table:

@@ -41,7 +41,7 @@ hdfs.namenode.down_in_rolling_upgrade:
   warning: Do not start it without that option or run `-bootstrapStandby` before the upgrade is finalized. You could lose the rollback.
   source: HDFS-17396
 hdfs.namenode.standby_down:
-  text: Read the NameNode log, then start the NameNode. If it exits with `gap in the edit log`, follow the page of this check.
+  text: Read the NameNode log, then start the NameNode. If it exits with `gap in the edit log`, see `bdops docs HDFS_NAMENODE_DOWN`.
   command: [bdops, logs, "{instance}"]
   warning: Do not restart the active NameNode while the standby cannot read the edits. It may not start either.
 hdfs.zkfc.down:
