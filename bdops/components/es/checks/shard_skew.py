@@ -11,7 +11,6 @@ from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
 from bdops.components.es.checks.common import instances
 from bdops.components.es.facts.allocation import Allocation
-from bdops.components.es.facts.deciders import REMEDIES
 from bdops.components.es.facts.movement import Movement, balancer_blocker, find_blocking_rule
 from bdops.components.es.facts.nodes import data_roles, holds_data, node_roles
 from bdops.components.es.state import ClusterSettings, EsState
@@ -125,9 +124,7 @@ def _diagnose(state: EsState, deviation: _Deviation) -> Iterator[Advice]:
         Movement(state), sources, targets, abs(deviation.excess) / 2, by="copies"
     )
     if refusal:
-        yield Advice("es.skew.blocked", node=deviation.node, decider=refusal.decider)
-        if refusal.decider in REMEDIES:
-            yield REMEDIES[refusal.decider]
+        yield Advice("es.skew.blocked", node=deviation.node, reason=refusal.why.rstrip("."))
 
 
 CHECKS: tuple[Check[EsState], ...] = (

@@ -124,7 +124,9 @@ es.quorum.exclusions:
     If no master is being removed, clear the exclusions with `DELETE
     _cluster/voting_config_exclusions?wait_for_removal=false`.
 es.quorum.not_voting:
-  text: Give {nodes:list} the `master` role in elasticsearch.yml, or correct the inventory.
+  text: >-
+    If the votes of {nodes:list} are still missing when no voting exclusion is set, compare `node.roles` in
+    elasticsearch.yml with the inventory.
 
 es.tasks.master_stuck:
   text: >-
@@ -274,7 +276,9 @@ es.unassigned.corrupt_primary:
     A snapshot lacks later writes. The tool discards unreadable data: copy the files first, and use it only if no node
     has a valid copy.
 es.unassigned.retries_exhausted:
-  text: The allocation of {indices:list} failed too often. Fix the cause in the details, then retry.
+  text: >-
+    Elasticsearch stopped retrying {indices:list} at `index.allocation.max_retries`. Fix the cause of the error, such as
+    a failing disk, then run `retry-failed`.
   command: [bdops, es, reroute, retry-failed]
 es.unassigned.throttled:
   text: >-
@@ -481,7 +485,7 @@ es.skew.awareness_violated:
     Find the rule that holds a copy with `GET _cluster/allocation/explain`. If there is none, set the awareness
     attributes with `PUT _cluster/settings`.
 es.skew.blocked:
-  text: The {decider} decider keeps {node} from being balanced.
+  text: "The balancer cannot even out {node}: {reason}."
   command: [bdops, es, why-uneven]
 
 es.recovery.stalled:

@@ -45,7 +45,7 @@ MAX_RETRIES = 5
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """A decider's reason to keep a copy off a node. `certain` is False if a fact that decides it is unknown."""
+    """A decider's reason to keep a copy off a node. `sure` is False if a fact that decides it is unknown."""
 
     decider: str
     why: str

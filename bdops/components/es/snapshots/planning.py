@@ -196,7 +196,7 @@ def plan_renamed(picked: Selection, prefix: str, live: Collection[str]) -> Propo
             "loses its data.",
             code="INDEX_EXISTS",
         )
-    note = f"{len(picked.indices)} indices as {prefix}..."
+    note = f"restored as {format_list([prefix + name for name in picked.indices], 6)}"
     if incomplete := _incomplete(picked):
         note += (
             f"; not all shards are in the snapshot, and the missing ones are created empty: "

@@ -37,8 +37,8 @@ class ProgressMeter:
     _first: tuple[float, int] | None = None
 
     def describe(self, done: int, shards: int, copied_bytes: int, total_bytes: int, *, now_s: float) -> str:
-        """Return a text such as `3 of 9 shards, 120 MiB of 300 MiB, 12 MiB/s, about 15 s left`."""
-        text = f"{done} of {plural(shards, 'shard')}"
+        """Return a text such as `9 shards to be copied (3 done), 120 MiB of 300 MiB, 12 MiB/s, about 15 s left`."""
+        text = f"{plural(shards, 'shard')} to be copied ({done} done)"
         if not total_bytes:
             return text
         text += f", {format_size(copied_bytes)} of {format_size(total_bytes)}"

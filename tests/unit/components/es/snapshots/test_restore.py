@@ -63,10 +63,10 @@ def test_a_pattern_with_a_minus_excludes() -> None:
 
 def test_progress_shows_the_rate_and_the_remainder() -> None:
     pace = ProgressMeter()
-    assert pace.describe(0, 9, 0, 0, now_s=5.0) == "0 of 9 shards"
-    assert pace.describe(0, 9, 0, 100 << 20, now_s=10.0) == "0 of 9 shards, 0 B of 100.0 MiB"
+    assert pace.describe(0, 9, 0, 0, now_s=5.0) == "9 shards to be copied (0 done)"
+    assert pace.describe(0, 9, 0, 100 << 20, now_s=10.0) == "9 shards to be copied (0 done), 0 B of 100.0 MiB"
     text = pace.describe(3, 9, 20 << 20, 100 << 20, now_s=12.0)
-    assert text == "3 of 9 shards, 20.0 MiB of 100.0 MiB, 10.0 MiB/s, about 8 s left"
+    assert text == "9 shards to be copied (3 done), 20.0 MiB of 100.0 MiB, 10.0 MiB/s, about 8 s left"
     assert pace.describe(9, 9, 100 << 20, 100 << 20, now_s=20.0).endswith("10.0 MiB/s")
 
 
@@ -74,4 +74,4 @@ def test_progress_shows_the_rate_and_the_remainder() -> None:
 def test_progress_accepts_any_sample(readings: list[tuple[int, int, float]]) -> None:
     pace = ProgressMeter()
     for copied, total, at in readings:
-        assert pace.describe(0, 1, copied, total, now_s=at).startswith("0 of 1 shard")
+        assert pace.describe(0, 1, copied, total, now_s=at).startswith("1 shard to be copied (0 done)")
