@@ -65,7 +65,7 @@ def test_every_planning_command_gives_the_same_figures_from_a_file(
     assert done.stdout.count('"bdops"') == 1
     table = bdops("kafka", *argv, "--state", state, home=tmp_path)
     assert "BROKER" in table.stdout
-    assert "proven bound:" in table.stdout
+    assert "at risk:" in table.stdout
 
 
 @pytest.mark.parametrize("option", ["--plan-out", "--reassignment-json", "--layout-out"])

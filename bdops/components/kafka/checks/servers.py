@@ -82,9 +82,10 @@ def _diagnose_running_process(state: KafkaState, failed: Sequence[Server]) -> li
 
 def _diagnose_unreachable(failed: Sequence[Server]) -> list[Advice]:
     if down := [s.name for s in failed if s.refused]:
-        return [Advice("kafka.server.down", server=short_name(down[0]), instance=down[0])]
+        return [Advice("kafka.server.down", servers=[short_name(name) for name in down], instance=down[0])]
     if unreachable := [s.name for s in failed if _is_unreachable(s)]:
-        return [Advice("kafka.server.unreachable", server=short_name(unreachable[0]), instance=unreachable[0])]
+        servers = [short_name(name) for name in unreachable]
+        return [Advice("kafka.server.unreachable", servers=servers, instance=unreachable[0])]
     return []
 
 

@@ -1,10 +1,10 @@
 # Advice of the Kafka checks, by cause ID. Rare causes are listed on each check's page in checks.md.
 
 kafka.server.down:
-  text: "Find out from its log why {server} stopped, and do not restart another broker until it is back."
+  text: "Find out from the logs why {servers:list} stopped, and do not restart another broker until all are back."
   command: [bdops, logs, "{instance}"]
 kafka.server.unreachable:
-  text: "Check the host and network of {server}, and do not restart another broker until it is back."
+  text: "Check the host and network of {servers:list}, and do not restart another broker until all are back."
   command: [bdops, logs, "{instance}"]
 kafka.server.starting:
   text: The broker is starting. Wait, and restart it only if its log has not grown for several minutes.

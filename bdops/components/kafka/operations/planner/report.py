@@ -82,7 +82,7 @@ def _amount(plan: PlanFigures, replicas: int, size_bytes: int) -> str:
 def _risks(plan: PlanFigures, peaks: Sequence[float | None], notes: int) -> str:
     rows = plan.change.rows
     dropped = int((plan.layout.factors[rows] - (plan.solution.copies[rows] >= 0).sum(axis=1)).clip(min=0).sum())
-    risks = [f"{plural(dropped, 'replica')} will be deleted without replacement" if dropped else "no data"]
+    risks = [f"{plural(dropped, 'replica')} will be deleted without replacement" if dropped else "no data loss"]
     if plan.change.moved_copies:
         risks.append("copying can slow clients")
         known = [peak for peak in peaks if peak is not None]
@@ -95,12 +95,17 @@ def _risks(plan: PlanFigures, peaks: Sequence[float | None], notes: int) -> str:
 def _time_facts(plan: PlanFigures, rate_bytes_per_s: float) -> dict[str, Any]:
     seconds = plan.change.duration_s(rate_bytes_per_s)
     is_known = has_sizes(plan.layout) or not plan.change.moved_copies
-    estimate = f"{format_duration(seconds)} at {format_size(rate_bytes_per_s)}/s in and out of each broker"
+    estimate = f"{_copy_time(seconds, rate_bytes_per_s)} per broker"
     return {
         "_rate_bytes_per_s": rate_bytes_per_s,
         "_expected_s": round(seconds, 1) if is_known else None,
         "time": estimate if is_known else "unknown",
     }
+
+
+def _copy_time(seconds: float, rate_bytes_per_s: float) -> str:
+    duration = format_duration(seconds) if seconds >= 1 else "under 1 s"
+    return f"{duration} of copying, assuming {format_size(rate_bytes_per_s)}/s"
 
 
 def _imbalance_facts(plan: PlanFigures) -> dict[str, str]:
@@ -114,13 +119,13 @@ def _imbalance_facts(plan: PlanFigures) -> dict[str, str]:
 
 
 def _solver_facts(plan: PlanFigures, *, verbose: bool) -> dict[str, str]:
-    """Return the lower bound, and the details that a table shows only with -v."""
+    """Return the lower bound and the solver's details, which a table shows only with -v."""
     bound, hidden = plan.solution.bound, "" if verbose else "_"
     amounts = [format_size(bound.moved_bytes)] if has_sizes(plan.layout) else []
     if bound.moved_copies or not amounts:
         amounts.append(f"at least {plural(bound.moved_copies, 'replica')}")
     return {
-        "proven bound": "; ".join(amounts) + (f" ({bound.why})" if verbose else ""),
+        f"{hidden}proven bound": f"{'; '.join(amounts)} (no plan can move less: {bound.why})",
         f"{hidden}above the bound": format_gap(plan.gap, optimal=plan.solution.optimal),
         f"{hidden}planned by": plan.solution.method,
     }
@@ -252,8 +257,12 @@ def _topics(plan: PlanFigures) -> Table:
         }
         for t in most
     ]
-    columns = (Column("topic", "moved most"), Column("partitions"), Column("moved_replicas", "replicas"),
-               Column("moved_bytes", "bytes", "bytes"))  # fmt: skip
+    columns = (
+        Column("topic"),
+        Column("partitions", "total partitions"),
+        Column("moved_replicas", "replicas to move"),
+        Column("moved_bytes", "bytes to move", "bytes"),
+    )
     return Table(name="topics", columns=columns, rows=rows)
 
 
@@ -314,14 +323,14 @@ def disks_report(
         "_residual": list(plan.residual),
         "_warnings": list(warnings),
         "to move": f"{plural(len(plan.moves), 'replica')}, {format_size(plan.moved_bytes)}",
-        "at risk": "no data; copying can slow clients" if plan.moves else "no data",
+        "at risk": "no data loss; copying can slow clients" if plan.moves else "no data loss",
     }
     if rate_bytes_per_s:
         seconds = plan.moved_bytes / rate_bytes_per_s
         facts["_expected_s"] = round(seconds, 1)
-        facts["time"] = f"{format_duration(seconds)} at {format_size(rate_bytes_per_s)}/s, one broker at a time"
+        facts["time"] = f"{_copy_time(seconds, rate_bytes_per_s)}, one broker at a time"
     facts["imbalance"] = facts["_unevenness"] = f"{plan.imbalance(after=False):.1%} -> {plan.imbalance(after=True):.1%}"
-    facts["proven bound"] = format_size(plan.bound_bytes)
+    facts["proven bound" if verbose else "_proven bound"] = f"{format_size(plan.bound_bytes)} (no plan can move less)"
     facts["above the bound" if verbose else "_above the bound"] = format_gap(plan.gap, optimal=plan.optimal)
     scale = max(float(plan.before.max(initial=0)), float(plan.after.max(initial=0)), 1.0)
     rows = [

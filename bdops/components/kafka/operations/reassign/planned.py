@@ -25,7 +25,7 @@ def describe_consequences(plan: PlanFigures, throttle: str) -> Iterator[str]:
     """Describe what clients will notice."""
     change = plan.change
     if change.moved_copies:
-        modes = {"auto": "as fast as the cluster can take it", "none": "at an adaptive rate"}
+        modes = {"auto": "at an adaptive rate", "none": "without a throttle"}
         rate = modes.get(throttle, f"at up to {throttle} per broker")
         amount = format_size(change.moved_bytes) if has_sizes(plan.layout) else plural(change.moved_copies, "replica")
         yield f"{amount} will be copied between brokers, {rate}: clients may see more latency"

@@ -31,7 +31,7 @@ def test_a_plan_starts_with_its_changes_risks_and_time() -> None:
 
 
 def test_solver_details_need_verbose() -> None:
-    details = {"above the bound", "planned by"}
+    details = {"proven bound", "above the bound", "planned by"}
     assert details.isdisjoint(visible_facts(report(DRAIN)))
     assert details <= set(visible_facts(report(DRAIN, verbose=True)))
 
