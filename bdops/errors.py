@@ -76,6 +76,10 @@ class OperationFailed(BdopsError):
     """An operation failed part way."""
 
 
+class StepBlocked(OperationFailed):
+    """A step cannot continue, and the hint says how to resume or abort its job."""
+
+
 class StillRunning(OperationFailed):
     """bdops stopped waiting for work that the server may still be doing. The job starts no further step."""
 

@@ -327,7 +327,7 @@ def _previews(session: Session, commands: Commands, planned: Planned) -> list[tu
         except BdopsError as e:
             e.message = f"{step.name}: {e.message}"
             e.where = args.where + (f" ({e.where})" if e.where else "")
-            if e.hint and "--accept-risk" in e.hint:
+            if e.hint and any(reason.override for reason in e.data.get("reasons", ())):
                 e.hint += (
                     ". In a playbook, set `accept_risk` on the step. The playbook's --help shows the parameter for it"
                 )

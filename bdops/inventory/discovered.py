@@ -15,12 +15,13 @@ import yaml
 
 from bdops.core.model import Instance, is_ip
 from bdops.core.shell import command
-from bdops.errors import BdopsError, ConfigError, StateUnknown, Unreachable, UsageError
+from bdops.errors import BdopsError, ConfigError, NotAuthorised, StateUnknown, Unreachable, UsageError
 from bdops.inventory.load import load_inventory
 from bdops.inventory.origins import LoadedInventory
 from bdops.inventory.ranges import fold
 from bdops.plugin.discovery import DiscoveredServer, Discoverer, Discovery
 from bdops.registry import COMPONENTS, component, settings
+from bdops.transport.http_errors import TLS_NOT_AGREED, TlsFailed
 
 HEAD = """\
 # Written by `bdops inventory init` from what the servers report. Review it before use.
@@ -113,9 +114,10 @@ def discover_from_seed(named: SeedAddress, given: SECTION, *, timeout_s: float) 
     try:
         return entrance_of(named.component).ask(seed_instance(named, given), timeout_s)
     except BdopsError as e:
-        if e.hint and "set " in e.hint:
-            e.hint += (
-                f". Here that is `--setting {named.component}.KEY=VALUE`, and for a secret `...password.file=FILE`"
+        if isinstance(e, NotAuthorised | TlsFailed | ConfigError) or e.code == TLS_NOT_AGREED:
+            e.add_next_step(
+                f"Pass settings with `--setting {named.component}.KEY=VALUE`, and a secret as `...password.file=FILE`.",
+                unless="--setting",
             )
         usual = {"http": 80, "https": 443}.get(named.scheme)
         if usual and not named.port and isinstance(e, Unreachable):

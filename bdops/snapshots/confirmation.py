@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
-from bdops.errors import BdopsError, OperationFailed, Refused
+from bdops.errors import BdopsError, OperationFailed, Refused, StepBlocked
 from bdops.plugin.driver import ActionContext
 from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.holds import drops_of, reason_of
@@ -150,7 +150,7 @@ def confirm_deletion(
 
 
 def _must_stay(record: SnapshotRecord, why: str) -> OperationFailed:
-    return OperationFailed(
+    return StepBlocked(
         f"{record.id} must not be deleted: {why}",
         where=record.destination,
         hint="End this job with `bdops jobs abort`, and prune again.",

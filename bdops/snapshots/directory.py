@@ -24,7 +24,7 @@ from typing import Any
 from bdops.core.plan import Step
 from bdops.core.redaction import redact
 from bdops.core.step_arguments import from_json, step_arguments
-from bdops.errors import BdopsError, ConfigError, OperationFailed, UsageError
+from bdops.errors import BdopsError, ConfigError, OperationFailed, StepBlocked, UsageError
 from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
 from bdops.registry import settings
 from bdops.snapshots import claims, temp_server
@@ -290,7 +290,7 @@ class SnapshotDirectory:
 
     def _require_own(self, file: Path) -> None:
         if self._is_foreign(file):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{file.name} already exists, and this job did not write it",
                 where=str(self.folder),
                 hint="Move that file away and resume the job. An abort leaves the file in place.",

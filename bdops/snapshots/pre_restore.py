@@ -6,7 +6,7 @@ from collections.abc import Callable
 from itertools import count
 from typing import TYPE_CHECKING, TypeVar
 
-from bdops.errors import BdopsError, OperationFailed
+from bdops.errors import BdopsError, StepBlocked
 
 if TYPE_CHECKING:
     from bdops.plugin.driver import ActionContext
@@ -32,7 +32,7 @@ def save_again(save: Callable[[], Saved], context: ActionContext) -> Saved | Non
         return save()
     except BdopsError as e:
         if not context.accepts(NOT_SAVED):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"the restore was paused, and cannot save again what it replaces: {e.message}",
                 where=e.where,
                 hint="Fix that and resume. To discard the writes made during the pause, run"

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from bdops.core.plan import Step
 from bdops.core.redaction import redact
 from bdops.core.step_arguments import step_arguments
-from bdops.errors import BdopsError, FailedCleanly, OperationFailed
+from bdops.errors import BdopsError, FailedCleanly, OperationFailed, StepBlocked
 from bdops.plugin.driver import Action, ActionContext
 from bdops.snapshots.arguments import RestoreTestArgs
 from bdops.snapshots.confirmation import UNCONFIRMED
@@ -66,7 +66,7 @@ def _hint(error: BdopsError, test: RestoreTestArgs) -> str:
     """Return the error's hint, unless it is about a job that is still open."""
     if error.code == "RESTORE_NOT_ALLOCATED" and not test.mark:
         return f"Free space for the restore test, or skip it with --accept-risk {UNCONFIRMED}."
-    if error.hint and not any(word in error.hint.lower() for word in ("abort", "resume")):
+    if error.hint and not isinstance(error, StepBlocked):
         return error.hint
     if error.code in _NOT_TESTED:
         return "Fix the cause and run the command again."

@@ -9,7 +9,7 @@ from types import MappingProxyType
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list
-from bdops.errors import OperationFailed, Refused, UsageError
+from bdops.errors import OperationFailed, Refused, StepBlocked, UsageError
 from bdops.snapshots.arguments import DatedArgs, DeleteArgs, MarkArgs, SnapshotArgs
 from bdops.snapshots.loss_detection import short_digest
 from bdops.snapshots.record import (
@@ -100,7 +100,7 @@ def require_as_planned(record: SnapshotRecord | None, planned: DatedArgs) -> Non
             if record
             else "it was deleted"
         )
-        raise OperationFailed(
+        raise StepBlocked(
             f"the planned snapshot {planned.id} is gone: {now}",
             where=planned.destination,
             hint="End this job with `bdops jobs abort`, and plan again.",
@@ -132,7 +132,7 @@ def require_unneeded(
     unique = not_among(record.content, {*content_of(others), *planned.lost})
     if record.good and (unique or not others):
         of = f" with {format_list(unique, 3)}" if others else ""
-        raise OperationFailed(
+        raise StepBlocked(
             f"{record.id} must not be deleted: it is the last good one{of}",
             where=record.destination,
             hint="Abort this job, take a new snapshot, and prune again.",

@@ -119,6 +119,8 @@ class HttpFailed(Unreachable):
     """There was no complete response. `cause` is the socket's or parser's exception."""
 
     cause: Exception | None = None
+    may_be_local = False
+    """Whether DNS or the inventory may be at fault, so that the server may well be running."""
 
 
 class NoConnection(HttpFailed):
@@ -132,9 +134,13 @@ class TimedOut(HttpFailed):
 class TlsFailed(HttpFailed):
     """The server does not speak TLS, or its certificate is rejected."""
 
+    may_be_local = True
+
 
 class NotHttp(HttpFailed):
     """The server speaks another protocol."""
+
+    may_be_local = True
 
 
 class BadStatus(Unreachable):
@@ -151,17 +157,19 @@ FailedT = TypeVar("FailedT", HttpFailed, NoConnection, LoginRefused)
 
 
 def no_connection(cause: Exception, *, where: str, timeout_s: float) -> NoConnection:
-
+    code = None
     if isinstance(cause, ConnectionRefusedError):
         why = "connection refused: nothing listens there"
     elif isinstance(cause, TimeoutError):
         why = f"no connection within {format_duration(timeout_s)}"
     elif isinstance(cause, socket.gaierror):
         host = urlsplit(where if "//" in where else f"//{where}").hostname
-        why, _ = unresolved(host or "", cause.strerror or str(cause))
+        why, code = unresolved(host or "", cause.strerror or str(cause))
     else:
         why = f"no connection: {getattr(cause, 'strerror', None) or cause}"
-    return _with_cause(NoConnection(why, where=where), cause)
+    error = NoConnection(why, where=where)
+    error.may_be_local = code == NO_NAME
+    return _with_cause(error, cause)
 
 
 def no_answer(cause: Exception, page: str, *, where: str, timeout_s: float) -> BdopsError:
@@ -172,7 +180,9 @@ def no_answer(cause: Exception, page: str, *, where: str, timeout_s: float) -> B
         return _tls_error(cause, where)
     if isinstance(cause, ConnectionError):  # http.client's RemoteDisconnected is one too
         tls = "" if where.startswith("https") else "; the port may use TLS, or the server may be saturated"
-        return _with_cause(HttpFailed(f"the server closed the connection at {page}{tls}", where=where), cause)
+        error = HttpFailed(f"the server closed the connection at {page}{tls}", where=where)
+        error.may_be_local = bool(tls)
+        return _with_cause(error, cause)
     if isinstance(cause, OSError):
         return _with_cause(HttpFailed(f"the connection broke at {page}: {cause.strerror or cause}", where=where), cause)
     if isinstance(cause, EOFError):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import json
-import socket
 import time
 from dataclasses import dataclass, replace
 
@@ -17,7 +16,7 @@ from bdops.components.doris.state import Server
 from bdops.core.model import Instance
 from bdops.errors import BdopsError, ConfigError, NotAuthorised, Unreachable
 from bdops.transport.http import Http, Login, basic
-from bdops.transport.http_errors import NO_POD, TLS_NOT_AGREED, LoginRefused, TlsFailed, body_excerpt
+from bdops.transport.http_errors import TLS_NOT_AGREED, LoginRefused, NoConnection, TlsFailed, body_excerpt
 
 CONFIG_STATEMENTS = ("ADMIN SHOW FRONTEND CONFIG", "SHOW FRONTEND CONFIG")
 
@@ -125,7 +124,7 @@ def _json(body: bytes) -> dict[str, object]:
 
 def _failed_server(instance: Instance, error: BdopsError) -> Server:
     """Record a failed probe. A rejected login, or a fault on this machine, does not mean that the server is down."""
-    no_name = isinstance(getattr(error, "cause", None), socket.gaierror) and error.message != NO_POD
+    no_name = isinstance(error, NoConnection) and error.may_be_local
     answers: bool | None = isinstance(error, NotAuthorised | Rejected)
     if no_name or isinstance(error, ConfigError | TlsFailed) or error.code == TLS_NOT_AGREED:
         answers = None

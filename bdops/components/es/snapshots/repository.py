@@ -37,7 +37,7 @@ from bdops.core.shell import command
 from bdops.core.step_arguments import step_arguments
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_list
-from bdops.errors import BdopsError, OperationFailed
+from bdops.errors import BdopsError, OperationFailed, StepBlocked
 from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
 from bdops.snapshots.arguments import CreateArgs, DeleteArgs, MarkArgs, SnapshotArgs
 from bdops.snapshots.confirmation import confirm_deletion
@@ -566,7 +566,7 @@ def _require_good(record: SnapshotRecord) -> None:
     """Raise OperationFailed if a finished snapshot is not usable."""
     if not record.good:
         cause = snapshot_error_hint(record.error or "")
-        raise OperationFailed(
+        raise StepBlocked(
             f"the snapshot {record.id} is {record.status}: {record.error or 'no reason given'}",
             where=record.destination,
             hint=f"{cause or 'See what failed with `bdops es snapshot show`.'} Abort this job, and take another "

@@ -26,7 +26,7 @@ from bdops.components.es.state import Shard
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_list, plural
-from bdops.errors import BdopsError, OperationFailed
+from bdops.errors import BdopsError, OperationFailed, StepBlocked
 from bdops.plugin.driver import DONE, ActionContext, Progress, pending
 from bdops.snapshots.arguments import DatedArgs, SnapshotArgs
 
@@ -165,7 +165,7 @@ def describe_aborted(node: Node, wanted: InPlaceRestore, can_resume: Callable[[]
                 f"{format_list(broken, 6)}: missing or incomplete, and the planned snapshot is gone. Restore "
                 f"another one"
             )
-        raise OperationFailed(
+        raise StepBlocked(
             f"{format_list(broken, 6)}: the restore has begun, but is not complete",
             where=wanted.id,
             hint="Run `bdops jobs resume`, or first restore the pre-restore snapshot in place.",
@@ -294,7 +294,7 @@ def _foreign(node: Node, wanted: InPlaceRestore, changed: Mapping[str, LiveIndex
 
 def _require_ours(wanted: DatedArgs, foreign: Sequence[str]) -> None:
     if foreign:
-        raise OperationFailed(
+        raise StepBlocked(
             f"{format_list(foreign, 6)}: created by somebody else since the plan was made",
             where=wanted.id,
             hint="Run `bdops jobs abort` and plan again. bdops only overwrites what the plan shows.",
@@ -359,7 +359,7 @@ def _require_no_failure(node: Node, wanted: RenamedRestore | InPlaceRestore, nam
         if info.get("reason") == "ALLOCATION_FAILED":
             raise _failed(wanted, f"{shard.index}[{shard.shard}]", str(info.get("details", "no details")))
         if _is_refused(copy):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"the restore has failed, because no node accepts {Recoveries(lambda: node).why(shard)}",
                 where=wanted.id,
                 hint="A resume does not help. Change the named rule, run `bdops jobs abort`, and start again.",
@@ -390,7 +390,7 @@ def _unassigned(node: Node, names: Sequence[str]) -> Iterator[tuple[Shard, Mappi
 
 
 def _failed(wanted: RenamedRestore | InPlaceRestore, shard: str, details: str) -> OperationFailed:
-    return OperationFailed(
+    return StepBlocked(
         f"{shard} cannot be restored from {wanted.id}: {details.split('; nested:')[-1].strip()[:300]}",
         where=wanted.destination,
         hint="The snapshot or its repository is damaged. "

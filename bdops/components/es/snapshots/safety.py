@@ -17,7 +17,7 @@ from bdops.components.es.snapshots.indices import CALL_S
 from bdops.components.es.snapshots.primaries import Primaries, read_primaries, sequence_numbers, shard_name
 from bdops.core.shell import command
 from bdops.core.units import format_list
-from bdops.errors import BdopsError, OperationFailed
+from bdops.errors import BdopsError, OperationFailed, StepBlocked
 from bdops.plugin.driver import ActionContext
 from bdops.snapshots.pre_restore import NOT_SAVED
 
@@ -52,7 +52,7 @@ class Saver:
             self._save(self._await_primaries(before, context), context)
         except BdopsError as e:
             if not context.accepts(NOT_SAVED):
-                raise OperationFailed(
+                raise StepBlocked(
                     f"the indices were not replaced, because their latest writes could not be saved: {e.message}",
                     where=e.where,
                     hint="Fix the cause and resume the job. To lose those writes instead, run "

@@ -32,6 +32,10 @@ class Rejected(Unreachable):
         return self.status == 404 or "FlinkJobNotFoundException" in self.response_text
 
 
+class NoLeader(Rejected):
+    """The JobManager responds, but a leader election is in progress."""
+
+
 class Rest:
     """A thread-safe connection to one REST port.
 
@@ -142,7 +146,7 @@ def unreadable_jar(jar: Path, error: OSError) -> ConfigError:
 
 def _rejected(status: int, text: str, page: str, where: str) -> Rejected:
     if status == 503 and "leader election" in text:
-        error = Rejected(NO_LEADER, where=where, hint="Find the cause with `bdops why`.")
+        error: Rejected = NoLeader(NO_LEADER, where=where, hint="Find the cause with `bdops why`.")
     else:
         plain = re.sub(r"^Internal server error\.\s*|<Exception on server side:\s*", "", text)
         error = Rejected(f"Flink returned {status} for {page}: {root_cause(plain)}", where=where)

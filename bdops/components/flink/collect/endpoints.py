@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from bdops.components.flink.client.rest import Rejected, Rest
+from bdops.components.flink.client.rest import NoLeader, Rejected, Rest
 from bdops.components.flink.settings import JOBMANAGER, RESOURCEMANAGER, Settings
 from bdops.components.flink.state import NO_LEADER
 from bdops.core.model import Instance
@@ -41,7 +41,7 @@ def _enter(instance: Instance, timeout_s: float) -> str:
         with Rest.of(instance, timeout_s=timeout_s) as rest:
             return f"version {rest.get('/config').get('flink-version')}"
     except Rejected as e:
-        if e.message != NO_LEADER:
+        if not isinstance(e, NoLeader):
             raise
         return f"it responds, but {NO_LEADER}"
 

@@ -6,12 +6,12 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from bdops.collect.parallel import describe_error, read_all
-from bdops.components.flink.client.rest import Rejected, Rest
+from bdops.components.flink.client.rest import NoLeader, Rest
 from bdops.components.flink.collect import parse
 from bdops.components.flink.state import NO_LEADER, JobManager
 from bdops.core.model import Deployment, Instance
 from bdops.errors import BdopsError
-from bdops.transport.http_errors import HttpFailed, NoConnection, NotHttp, TlsFailed
+from bdops.transport.http_errors import HttpFailed
 
 
 def instances_with_role(deployment: Deployment, role: str) -> list[Instance]:
@@ -26,16 +26,14 @@ def read_jobmanager(name: str, connect: Callable[[], Rest]) -> JobManager:
             setup = parse.setup(rest.get("/jobmanager/config"), config.get("features", {}))
             return JobManager(name=name, version=config["flink-version"], setup=setup)
     except BdopsError as e:
-        if isinstance(e, Rejected) and e.message == NO_LEADER:
+        if isinstance(e, NoLeader):
             return JobManager(name=name, error=NO_LEADER)
         return JobManager(name=name, answers=False if _is_down(e) else None, error=describe_error(e))
 
 
 def _is_down(error: BdopsError) -> bool:
     """Whether the error shows that the server is down, unlike a wrong password, port, certificate or DNS entry."""
-    if isinstance(error, NoConnection):
-        return "does not resolve" not in error.message
-    return isinstance(error, HttpFailed) and not isinstance(error, TlsFailed | NotHttp) and "TLS" not in error.message
+    return isinstance(error, HttpFailed) and not error.may_be_local
 
 
 def read_jobmanagers(instances: Sequence[Instance], *, timeout_s: float) -> tuple[JobManager, ...]:

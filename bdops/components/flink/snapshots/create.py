@@ -16,7 +16,7 @@ from bdops.components.flink.collect.parse import root_cause
 from bdops.components.flink.snapshots.arguments import Saving
 from bdops.components.flink.state import Checkpoints, Job
 from bdops.core.shell import command
-from bdops.errors import OperationFailed
+from bdops.errors import OperationFailed, StepBlocked
 from bdops.plugin.driver import ActionContext
 
 WRITTEN_ANYWAY = "A savepoint has been created at"
@@ -71,7 +71,7 @@ class Request:
         elif (failure := failure_of(answer)) and not self._asked:
             self._attempt += 1  # The failure belongs to an earlier run.
         elif failure and not (WRITTEN_ANYWAY in failure and self._may_be_stale()):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"Flink could not write the savepoint of {saving.job}: {root_cause(failure)}",
                 where=saving.folder,
                 hint="The job was not stopped. Fix the cause and run `bdops jobs resume`, or run `bdops jobs abort`.",
@@ -100,7 +100,7 @@ class Request:
         if self._may_be_stale():
             return None
         if job:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{saving.job} is {job.state}, and has not written the savepoint",
                 where=saving.job_id,
                 hint="Run `bdops jobs abort`. Then see which state is available with "
@@ -111,7 +111,7 @@ class Request:
 
     def _forgotten(self) -> OperationFailed:
         saving = self._saving
-        return OperationFailed(
+        return StepBlocked(
             f"Flink has forgotten {saving.job}, so it is unknown whether the savepoint was written",
             where=saving.job_id,
             hint=f"Look for the newest savepoint-{saving.job_id[:6]}-* in {saving.folder}. Then run `bdops jobs "
@@ -133,7 +133,7 @@ def dispose(cluster: FlinkCluster, path: str, context: ActionContext) -> None:
 
     failure = failure_of(cluster.until(context, f"the deletion of {path}", poll))
     if failure and "Cannot find checkpoint or savepoint" not in failure:
-        raise OperationFailed(
+        raise StepBlocked(
             f"Flink could not delete the savepoint: {root_cause(failure)}",
             where=path,
             hint="Delete that directory manually, then run `bdops jobs resume`.",

@@ -33,7 +33,7 @@ from bdops.core.plan import Step, Target
 from bdops.core.shell import command
 from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_list
-from bdops.errors import BdopsError, OperationFailed
+from bdops.errors import BdopsError, OperationFailed, StepBlocked
 from bdops.plugin.driver import Action, ActionContext
 from bdops.snapshots.arguments import DeleteArgs
 from bdops.snapshots.confirmation import confirm_deletion
@@ -227,7 +227,7 @@ class SavepointRepository:
         records = self.files.records()
         runs = run_ids(records, self.cluster.jobs(), launch.job, own=launch.job_id)
         if since := [id for id in runs if id not in starting.known]:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{launch.job} has run as {format_list(since, 3)} since the plan was made, and may have newer state",
                 where=launch.job,
                 hint=f"Run `bdops jobs abort`, then `{command('bdops flink job start', launch.job)}`",
@@ -244,7 +244,7 @@ class SavepointRepository:
         if state.get(STARTED_AS) == launch.job_id:
             if (now - datetime.fromisoformat(state[STARTED_AT])).total_seconds() < REMEMBERED_S:
                 return
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{launch.job} was submitted at {state[STARTED_AT]}, but Flink does not know it. It may have run",
                 where=launch.job_id,
                 hint="Search the JobManager's log for that ID. Then run `bdops jobs abort` and `bdops flink job "

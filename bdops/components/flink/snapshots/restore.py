@@ -21,7 +21,7 @@ from bdops.components.flink.state import DRILL_MARK, Checkpoints, Job
 from bdops.core.redaction import redact_data, remember_secret
 from bdops.core.shell import command
 from bdops.core.units import format_list
-from bdops.errors import BdopsError, ConfigError, OperationFailed
+from bdops.errors import BdopsError, ConfigError, OperationFailed, StepBlocked
 from bdops.plugin.driver import ActionContext
 
 MAX_FAILURES = 3
@@ -70,7 +70,7 @@ def _uploaded(cluster: FlinkCluster, launch: Launch, context: ActionContext) -> 
     """Upload the jar temporarily, and yield the JobManager and the jar's endpoint."""
     jar = Path(launch.jar)
     if sha256_of(jar) != launch.sha256:
-        raise OperationFailed(
+        raise StepBlocked(
             "the jar has changed since the plan was made",
             where=launch.jar,
             hint="Restore the planned jar and run `bdops jobs resume`, or run `bdops jobs abort`.",
@@ -158,7 +158,7 @@ def try_jar(cluster: FlinkCluster, launch: Launch, old_id: str, context: ActionC
         raise OperationFailed(why, where=launch.jar, hint=hint, code="FLINK_JAR_REFUSED")
     old = cluster.call("GET", f"/jobs/{old_id}")["vertices"] if cluster.job(old_id) else ()
     if (over := over_max_parallelism(plan["nodes"], old)) and not context.accepts(MAX_PARALLELISM):
-        raise OperationFailed(
+        raise StepBlocked(
             f"{launch.job} would not start again from its savepoint: {format_list(over, 3)}",
             where=old_id,
             hint="Nothing was changed. Run `bdops jobs abort`, and use a lower --parallelism. The State "
@@ -235,7 +235,7 @@ def await_restored(cluster: FlinkCluster, launch: Launch, path: str | None, cont
         if path is None or (restored and (same_place(restored.path, path) or not restored.is_savepoint)):
             return True
         if restored or checkpoints.completed:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{launch.job} runs with the state of {restored.path if restored else 'nothing'}, and not of {path}",
                 where=launch.job_id,
                 hint="Its code may set its own savepoint path. Cancel it with `flink cancel ID`, then run `bdops "
@@ -290,7 +290,7 @@ def _alive(cluster: FlinkCluster, launch: Launch) -> Job | None:
     if job.ended and not has_worked(cluster.checkpoints(job.id)):
         raise _not_started(launch, f"{launch.job} is {job.state}{why}")
     if job.ended or (len(failures) >= MAX_FAILURES and not cluster.checkpoints(job.id).completed):
-        raise OperationFailed(
+        raise StepBlocked(
             f"{launch.job} {describe_activity(job)}"
             + ("" if job.ended else f", and has failed {len(failures)} times")
             + why,

@@ -36,7 +36,7 @@ from bdops.core.model import Deployment, Host
 from bdops.core.plan import Target
 from bdops.core.step_arguments import as_json
 from bdops.core.units import format_list, format_size, plural
-from bdops.errors import BdopsError, OperationFailed, Unreachable
+from bdops.errors import BdopsError, OperationFailed, StepBlocked, Unreachable
 from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
 from bdops.snapshots.arguments import DatedArgs
 from bdops.snapshots.record import SnapshotRecord
@@ -234,7 +234,7 @@ class RestoreStep:
         forget_detached(self.pool, host, run_name, timeout_s=CALL_S)
         lines = [line for line in state.output.splitlines() if line.strip()]
         ended = f"exited with status {state.exit_status}" if state.state == "ended" else "was lost with its host"
-        raise OperationFailed(
+        raise StepBlocked(
             f"{self.args.program} {ended}: {' | '.join(lines[-3:]) or 'no output'}",
             where=host.name,
             hint=quota_hint(lines, self.args.folder)
@@ -296,7 +296,7 @@ class RestoreStep:
                 self.service, self.web, item.source, copied, files=self.args.checksums, patience=context
             )
             if comparison.different or not self._is_staged(item):
-                raise OperationFailed(
+                raise StepBlocked(
                     f"the copy of {item.source} differs from the snapshot: "
                     f"{'; '.join(comparison.named) or 'it does not exist'}",
                     where=copied,
@@ -343,7 +343,7 @@ class RestoreStep:
                     partial(calls.rename_path, source=copied, target=target, overwrite=item.overwrite)
                 )
             except RemoteError as e:
-                raise OperationFailed(
+                raise StepBlocked(
                     f"{target} cannot be moved into place: {e.message}",
                     where=self.args.stage,
                     hint="The path was created meanwhile. Run `bdops jobs abort`, then restore what is still missing.",
@@ -368,7 +368,7 @@ class RestoreStep:
             self.service.on_active(lambda n: require_closed(n, target))
         live = self.service.on_active(lambda n: calls.get_entry(n, target)) if item.replaces else None
         if live and live.signature != item.replaces:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{target} was written after the plan was made, so it is not replaced",
                 hint="End this job with `bdops jobs abort`. Check the file, and restore again if it is still wrong.",
                 code="HDFS_PATH_EXISTS",
@@ -380,7 +380,7 @@ class RestoreStep:
         path = f"{calls.snapshot_path(self.args.destination, snapshot)}/{self.args.relative(target)}"
         saved = self.service.on_active(lambda n: calls.get_entry(n, path))
         if saved is None or saved.signature != live.signature:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"the snapshot {snapshot} does not have the current {target}, so the file is not replaced",
                 hint="End this job with `bdops jobs abort`, and restore again.",
                 code="SNAPSHOT_CHANGED",

@@ -14,7 +14,7 @@ from bdops.components.kafka.snapshots.collect import Brokers
 from bdops.components.kafka.snapshots.content import CONFIG_RESOURCES, DEFAULT, Metadata, acl_text, quota_text
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_list, plural
-from bdops.errors import BdopsError, OperationFailed, Unreachable
+from bdops.errors import BdopsError, StepBlocked, Unreachable
 from bdops.plugin.driver import DONE, Progress, pending
 
 REQUEST_S = 60.0
@@ -103,7 +103,7 @@ def _missing_topics(live: Metadata, items: Any) -> list[str]:
     existing = live.part("topics")
     for name, body in items.items():
         if name in existing and len(existing[name]["partitions"]) != len(body["assignment"]):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"topic {name} was created in the meantime, with "
                 f"{plural(len(existing[name]['partitions']), 'partition')} instead of {len(body['assignment'])}",
                 where=name,
@@ -135,7 +135,7 @@ def require_same_retention(live: Metadata, items: Any) -> None:
         for key, wanted in resource["changes"].items():
             current = _current_configs(live, resource).get(key)
             if current not in (wanted, resource["previous"][key]) and may_delete(key, current, wanted):
-                raise OperationFailed(
+                raise StepBlocked(
                     f"{key} changed after the plan was made, and restoring it may now delete records",
                     where=resource["name"] or DEFAULT,
                     hint="Abort this job and plan the restore again.",

@@ -23,7 +23,7 @@ from bdops.components.zk.snapshots.format import Acl, Node
 from bdops.core.model import Deployment
 from bdops.core.report import Report
 from bdops.core.timeouts import request_timeout
-from bdops.errors import ConfigError, NotAuthorised, OperationFailed, Unreachable, UsageError
+from bdops.errors import ConfigError, NotAuthorised, OperationFailed, StepBlocked, Unreachable, UsageError
 from bdops.plugin.driver import ActionContext
 from bdops.storage.atomic import atomic_create
 from bdops.user_files.reading import reject_newer_version
@@ -421,7 +421,7 @@ def _result(response: Any, path: str, *expected: type[Exception]) -> Any:
     except expected:
         raise
     except UnimplementedError:
-        raise OperationFailed(
+        raise StepBlocked(
             f"the server cannot create {path} as a TTL znode or container",
             hint="Set `extendedTypesEnabled=true` in zoo.cfg, restart the servers, and run `bdops jobs resume`.",
             code="ZK_IMPORT_FAILED",

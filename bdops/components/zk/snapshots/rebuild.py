@@ -33,7 +33,7 @@ from bdops.core.shell import command
 from bdops.core.step_arguments import as_json
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_duration, format_list, format_size, plural
-from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown
+from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown, StepBlocked
 from bdops.plugin.driver import Action, ActionContext, RestartRules
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.directory import SHA256
@@ -416,7 +416,7 @@ class Rebuild:
         placed = [n for n, server in servers.items() if server.placed]
         live = [n for n, server in servers.items() if server.placed and (server.has_run or _runs(server))]
         if live and len(placed) < len(servers):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{', '.join(map(ensemble.short_name, live))} ran with the snapshot, but "
                 f"{', '.join(ensemble.short_name(n) for n in servers if n not in placed)} do not have it; "
                 f"the restore must be finished",

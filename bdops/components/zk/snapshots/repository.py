@@ -29,7 +29,7 @@ from bdops.core.model import Instance
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_list, format_size
-from bdops.errors import BdopsError, NotAuthorised, OperationFailed, Unreachable
+from bdops.errors import BdopsError, NotAuthorised, OperationFailed, StepBlocked, Unreachable
 from bdops.plugin.driver import DONE, Action, ActionContext, Progress, pending
 from bdops.snapshots.arguments import CreateArgs, DatedArgs, SnapshotArgs, TempServerArgs
 from bdops.snapshots.directory import FILE, SHA256
@@ -229,7 +229,7 @@ class ZkRepository(FileRepository):
                 "interrupted in this step, their trees may differ: restore a snapshot before clients reconnect"
             )
         if restored := restore.partly_restored(self.deployment, self.files.file_of(record)):
-            raise OperationFailed(
+            raise StepBlocked(
                 f"{restored} has been restored, but the others have not; the restore must be finished",
                 where=self.deployment.name,
                 hint="bdops jobs resume",
@@ -244,7 +244,7 @@ class ZkRepository(FileRepository):
     def _import(self, step: Step, context: ActionContext) -> None:
         args = step_arguments(step, Import)
         if args.sha256 not in (None, local_file(Path(args.export)).sha256):
-            raise OperationFailed(
+            raise StepBlocked(
                 "the file was changed after the plan was made",
                 where=args.export,
                 hint="Put the old file back and resume, or end this job with `bdops jobs abort` and import again.",
@@ -261,7 +261,7 @@ class ZkRepository(FileRepository):
         )
         context.say(str(total))
         if total.unsaved:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"written after the safety snapshot, and so not overwritten: {format_list(total.unsaved, 4)}",
                 where=self.deployment.name,
                 hint="Stop the clients that write there. Then run `bdops jobs resume`, which takes another snapshot.",

@@ -31,7 +31,7 @@ from bdops.core.model import Deployment, Instance
 from bdops.core.shell import command
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_list, plural
-from bdops.errors import BdopsError, ConfigError, OperationFailed, Unreachable
+from bdops.errors import BdopsError, ConfigError, OperationFailed, StepBlocked, Unreachable
 from bdops.plugin.driver import ActionContext
 from bdops.snapshots.arguments import CreateArgs, DatedArgs
 
@@ -175,7 +175,7 @@ def compare(deployment: Deployment, file: Path, context: ActionContext) -> None:
     elif clients := connected_clients(deployment)[0]:
         context.say(f"clients have reconnected ({format_list(clients, 4)}) and are writing: {details}")
     else:
-        raise OperationFailed(
+        raise StepBlocked(
             f"the tree differs from the snapshot after the restart: {details}",
             where=deployment.name,
             hint=f"`{command('bdops zk snapshot diff', file.stem)}` shows what differs. Abort, and restore again.",
@@ -195,7 +195,7 @@ def partly_restored(deployment: Deployment, file: Path) -> str | None:
             with snapshot_stream(endpoint_of(instance), timeout_s=RESPONSE_S) as stream:
                 trees[instance.name] = summarize(stream)
         except (BdopsError, Damaged) as e:
-            raise OperationFailed(
+            raise StepBlocked(
                 f"its tree cannot be read: {e}",
                 where=instance.name,
                 hint="Run `bdops jobs resume`, or abort again in a few minutes: servers limit how often they snapshot.",
