@@ -30,7 +30,7 @@ test-canaries: setup  ## Of `make test-slow`, only the search for secrets and un
 
 test-all: test lowest test-slow dist examples mutations every-event  ## `make test`, what is left out of it, bdops killed at every event of every job: hours
 
-fast: prepared unit  ## Everything that needs no servers: three minutes
+fast: prepared unit  ## Everything that needs no servers
 
 # One core each.
 prepared: setup
@@ -71,7 +71,7 @@ bench: setup  ## The comparisons of docs/performance.md, or some of them: make b
 		echo "== $$name"; env -u PYTHONDONTWRITEBYTECODE $(PY) -m benchmarks.$$name || missed="$$missed $$name"; \
 	done; [ -z "$$missed" ] || { echo "Missed a target or failed:$$missed"; exit 1; }
 
-generate: setup  ## docs/checks.md, the JSON Schemas and the protobuf code
+generate: setup  ## The reference pages, the JSON Schemas and the protobuf code
 	$(PY) tools/generate.py
 	$(PY) -m tests.support.captures
 

@@ -216,5 +216,5 @@ def is_before_7(state: EsState) -> bool:
 
 
 def is_opensearch(state: EsState) -> bool:
-    """Return whether any node runs OpenSearch, whose versions start at 1."""
+    """Return whether any node runs OpenSearch. Its versions start at 1, and no supported Elasticsearch is below 5."""
     return any(parse_version(v)[0] < 5 for v in node_versions(state).values())

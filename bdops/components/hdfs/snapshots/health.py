@@ -46,10 +46,10 @@ def directory_snapshots(namenode: NameNode, settings: Settings) -> tuple[Directo
         )
     if not roots:
         return tuple(by_path.values())
-    with suppress(NotAuthorised):  # Only the superuser can read the notes, and these are optional.
-        noted = {entry.name for entry in namenode.listing(f"{settings.snapshot_catalogue}/snapshots")}
+    with suppress(NotAuthorised):  # Only the superuser can read bdops' snapshot records. They are optional.
+        recorded = {entry.name for entry in namenode.listing(f"{settings.snapshot_catalogue}/snapshots")}
         for root in roots.values():
-            if str(root.inode) in noted and root.path not in settings.snapshot_dirs:
+            if str(root.inode) in recorded and root.path not in settings.snapshot_dirs:
                 by_path[root.path] = replace(
                     by_path[root.path], failed_drill=unresolved_failure(_read(namenode, settings, root))
                 )

@@ -16,8 +16,7 @@ RULES: Mapping[str, str] = {
     "KAFKA_TRANSACTION_YOUNG": "the transaction had writes in the last 15 minutes, so its producer may still be "
     "running",
     "KAFKA_EMPTY_DISK": "a server that may become leader has no logs in `data_dirs` or `metadata_dir`, so the others "
-    "would "
-    "discard theirs",
+    "would discard theirs",
     "KAFKA_ELECTION_UNREAD": "the partitions or the controller cannot be read before an unclean election",
     "KAFKA_ELECTION_RETURNS": "a broker with a missing replica is starting, which may avoid the loss",
     "KAFKA_ELECTION_EPOCH": "the partition may have had a leader since planning, so the loss may be larger",

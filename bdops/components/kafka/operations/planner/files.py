@@ -77,6 +77,7 @@ def with_rates(now: LoadedLayout, before: LoadedLayout) -> LoadedLayout:
         raise ConfigError(
             "the state in --rates-since is not the earlier one", hint="Pass the later state with --state."
         )
+    # In a layout, `groups` are the topics, `first` has each topic's first row, and `numbers` the partition numbers.
     old, new = before.layout, now.layout
     old_sizes = {
         name: (old.numbers[rows], old.size_bytes[rows])
