@@ -143,7 +143,7 @@ Gates:
   new: 'tuple(state.shards or ()), by_shard(state.shards or ())'
   test: tests/unit/components/es/operations/test_drain.py::test_a_relocating_shard_does_not_block_a_drain
 
-What is not told is not taken for none:
+Unknown is never treated as healthy:
 - file: bdops/core/gate.py
   function: _strangers
   change: an instance that the state does not know may go
@@ -275,7 +275,7 @@ Plans and their waves:
   new: 'if False:'
   test: tests/unit/jobs/test_planning.py::test_a_plan_is_for_the_cluster_that_it_was_made_for
 
-'Each act: probe, gate, journal, act, verify':
+'Each action: probe, gate, journal, perform, verify':
 - file: bdops/jobs/steps.py
   function: run_step
   change: a resume repeats a finished restart
@@ -425,7 +425,7 @@ The journal:
   new: pass
   test: tests/unit/jobs/test_state.py::test_an_override_is_repeated_after_a_pause_before_the_stop
 
-Settings that a job borrows:
+Temporary setting overrides:
 - file: bdops/jobs/executor.py
   function: execute
   change: after a failure nothing is restored
@@ -513,7 +513,7 @@ One job at a time for each cluster:
   new: ''
   test: tests/unit/jobs/test_engine.py::test_nothing_is_changed_without_the_lease
 
-Snapshots that stay:
+Snapshot retention:
 - file: bdops/snapshots/retention.py
   function: _fates
   change: the newest good snapshot of an index is deleted

@@ -157,7 +157,7 @@ def with_mutations(page: str) -> str:
     head, heading, rest = page.partition(MUTATIONS_HEAD)
     lines = [head, heading, rest.partition("\n### ")[0].rstrip(), "\n"]
     for area, broken in mutations().items():
-        lines.append(f"\n### {area}\n\n| where | broken so | test that goes red |\n| --- | --- | --- |\n")
+        lines.append(f"\n### {area}\n\n| location | bug | test that fails |\n| --- | --- | --- |\n")
         lines += [f"| `{m.file}` {m.function} | {m.change} | `{m.test}` |\n" for m in broken]
     return "".join(lines)
 

@@ -90,12 +90,12 @@ def changes_since_last_run(survey: Survey, whole: Collection[str]) -> HistorySum
 
 
 def record_run(observation: Observation, whole: Collection[str]) -> None:
-    """Record the subjects that were checked whole, with their traits for `bdops changes`."""
-    traits = {name: c.changes.traits(state) for name, (c, state) in observation.states.items() if name in whole}
+    """Record the subjects that were checked whole, with their attributes for `bdops changes`."""
+    attributes = {name: c.changes.attributes(state) for name, (c, state) in observation.states.items() if name in whole}
     open_history().record(
         [result for result in observation.survey.results if result.subject in whole],
         observation.survey.taken_at,
-        traits,
+        attributes,
     )
 
 

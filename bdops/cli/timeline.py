@@ -114,10 +114,10 @@ def _recorded(
     changed = list(history.differences(label, since))
     if label in observation.states:
         component, state = observation.states[label]
-        before, traits = history.seen(label), tuple(component.changes.traits(state))
-        changed += differences(before, traits, now)
+        before, attributes = history.seen(label), tuple(component.changes.attributes(state))
+        changed += differences(before, attributes, now)
         first_at = min((s.first_at for s in before), default=now)
-        if traits and first_at > max(since, runs[0]):
+        if attributes and first_at > max(since, runs[0]):
             unknown.setdefault(f"only checks were recorded before {_time(first_at)}", []).append(label)
     return [*check_events(whole), *(difference_event(label, d) for d in changed)]
 
@@ -180,8 +180,8 @@ def _add_limits(subject: Subject, seen: Observation, unknown: Unknown) -> None:
     if subject.label not in seen.states or seen.states[subject.label][1].unread:
         text = "some data could not be collected, so the newest changes may be missing. `bdops check` shows why"
         unknown.setdefault(text, []).append(subject.label)
-    if blind := subject.component.changes.blind:
-        unknown.setdefault(blind, []).append(subject.label)
+    if not_compared := subject.component.changes.not_compared:
+        unknown.setdefault(not_compared, []).append(subject.label)
 
 
 def _time(moment: datetime) -> str:

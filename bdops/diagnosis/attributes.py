@@ -36,18 +36,18 @@ class StartTime:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ChangeTracking(Generic[S]):
-    """A component's input to `bdops changes`. `blind` is a sentence that names the changes that bdops cannot see."""
+    """A component's input to `bdops changes`. `not_compared` names the changes that bdops cannot see."""
 
-    traits: Callable[[S], Iterable[Attributes]] = lambda state: ()
+    attributes: Callable[[S], Iterable[Attributes]] = lambda state: ()
     dated: Callable[[S], Iterable[StartTime]] = lambda state: ()
-    blind: str = ""
+    not_compared: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class RecordedAttributes:
     """Attributes as of `at`, the last run that collected them. `first_at` is the first such run."""
 
-    traits: Attributes
+    attributes: Attributes
     first_at: datetime
     at: datetime
 
@@ -65,11 +65,13 @@ class Difference:
     at: datetime
 
 
-def differences(seen: Iterable[RecordedAttributes], traits: Iterable[Attributes], at: datetime) -> Iterator[Difference]:
+def differences(
+    seen: Iterable[RecordedAttributes], attributes: Iterable[Attributes], at: datetime
+) -> Iterator[Difference]:
     """Yield how a run's attributes differ from the recorded ones. Attributes that are new are not a change."""
-    last = {(s.traits.kind, s.traits.owner): s for s in seen if s.at < at}
-    for now in traits:
+    last = {(s.attributes.kind, s.attributes.owner): s for s in seen if s.at < at}
+    for now in attributes:
         if before := last.get((now.kind, now.owner)):
-            old, new = before.traits.values, now.values
+            old, new = before.attributes.values, now.values
             for name in sorted(n for n in old.keys() | new.keys() if old.get(n) != new.get(n)):
                 yield Difference(now.kind, now.owner, name, old.get(name), new.get(name), before.at, at)

@@ -67,9 +67,9 @@ class History:
         self.file = file
 
     def record(
-        self, results: Sequence[CheckResult], at: datetime, traits: Mapping[str, Iterable[Attributes]] | None = None
+        self, results: Sequence[CheckResult], at: datetime, attributes: Mapping[str, Iterable[Attributes]] | None = None
     ) -> None:
-        """Add a run with the attributes (`traits`) of its subjects, and prune. Raises OperationFailed."""
+        """Add a run with the attributes of its subjects, and prune. Raises OperationFailed."""
         results = redact_data(tuple(results))
         try:
             # SQLite gives its log and index the permissions of the file.
@@ -81,8 +81,8 @@ class History:
             db.execute("BEGIN IMMEDIATE")
             for result in results:
                 self._add(db, result, moment, at)
-            for subject, attributes in (traits or {}).items():
-                _add_traits(db, subject, redact_data(tuple(attributes)), at)
+            for subject, current in (attributes or {}).items():
+                _add_attributes(db, subject, redact_data(tuple(current)), at)
             _drop_before(db, _expired_before(db, moment))
             db.execute("COMMIT")
             while _used_bytes(db) > MAX_BYTES and (cut := _tenth(db, moment)) is not None:
@@ -227,10 +227,10 @@ def _seen(db: sqlite3.Connection, subject: str) -> tuple[RecordedAttributes, ...
     )
 
 
-def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Attributes], at: datetime) -> None:
+def _add_attributes(db: sqlite3.Connection, subject: str, attributes: Sequence[Attributes], at: datetime) -> None:
     """Record attributes and their differences. A run that started before the last recorded run changes nothing."""
     moment = at.timestamp()
-    # No run takes a day. Such traits were recorded by a wrong clock, and would hide all changes until their date.
+    # No run takes a day. Such attributes were recorded by a wrong clock, and would hide all changes until their date.
     db.execute(
         "UPDATE seen SET at = ?2, first_at = min(first_at, ?2) WHERE subject = ?1 AND at > ?3",
         (subject, moment - 1, moment + DAY_S),
@@ -239,10 +239,10 @@ def _add_traits(db: sqlite3.Connection, subject: str, traits: Sequence[Attribute
         "INSERT INTO difference VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
         [
             (subject, d.kind, d.owner, d.name, d.old, d.new, d.not_before.timestamp(), moment)
-            for d in differences(_seen(db, subject), traits, at)
+            for d in differences(_seen(db, subject), attributes, at)
         ],
     )
-    rows = [(subject, t.kind, t.owner, moment, json.dumps(dict(t.values), separators=(",", ":"))) for t in traits]
+    rows = [(subject, t.kind, t.owner, moment, json.dumps(dict(t.values), separators=(",", ":"))) for t in attributes]
     db.executemany("INSERT OR IGNORE INTO seen VALUES (?1, ?2, ?3, ?4, ?4, ?5)", rows)
     db.executemany(
         "UPDATE seen SET at = ?4, traits = ?5 WHERE subject = ?1 AND kind = ?2 AND owner = ?3 AND at < ?4", rows

@@ -240,7 +240,7 @@ class Lab(LabLayout):
         started = time.monotonic()
         self.supervisor(host).stop(name)
         # A paused process does nothing about the signal until it may run again.
-        processes.send(process, signal.SIGCONT)
+        processes.send_signal(process, signal.SIGCONT)
         left = processes.wait_gone([process], wait_s + 10)
         if left:
             raise OperationFailed(
@@ -253,7 +253,7 @@ class Lab(LabLayout):
     def kill(self, name: str, host: str) -> None:
         """Send SIGKILL to simulate a crash, and wait for the process to exit."""
         process = self._running(name, host)
-        processes.send(process, signal.SIGKILL)
+        processes.send_signal(process, signal.SIGKILL)
         if processes.wait_gone([process], 10):
             raise OperationFailed(
                 f"{name} on {host} is still running after SIGKILL ({processes.describe(process.pid)})"
@@ -272,12 +272,12 @@ class Lab(LabLayout):
     def pause(self, name: str, host: str) -> None:
         """Send SIGSTOP, so that the process hangs with its sockets open. Returns when it has stopped."""
         process = self._running(name, host)
-        processes.send(process, signal.SIGSTOP)
+        processes.send_signal(process, signal.SIGSTOP)
         self.wait(f"{name} on {host} to pause", lambda: processes.is_paused(process.pid), 5)
 
     def resume(self, name: str, host: str) -> None:
         """Send SIGCONT, which has no effect on a process that is not paused."""
-        processes.send(self._running(name, host), signal.SIGCONT)
+        processes.send_signal(self._running(name, host), signal.SIGCONT)
 
     def _running(self, name: str, host: str) -> processes.Process:
         process = self._process(name, host)
@@ -390,9 +390,9 @@ class Lab(LabLayout):
         pid_file = self.runtime / f"{name}.pid"
         process = processes.from_pid_file(pid_file, self.folder)
         if process:
-            processes.send(process, signal.SIGTERM)
+            processes.send_signal(process, signal.SIGTERM)
             for left in processes.wait_gone([process], 5):
-                processes.send(left, signal.SIGKILL)
+                processes.send_signal(left, signal.SIGKILL)
         pid_file.unlink(missing_ok=True)
 
     # What clients of the lab need

@@ -276,14 +276,14 @@ def _stop_supervisord(host: LabHost) -> list[str]:
     if supervisord is None:
         return []
     below = processes.descendants(supervisord.pid)
-    processes.send(supervisord, signal.SIGCONT)
-    processes.send(supervisord, signal.SIGTERM)
+    processes.send_signal(supervisord, signal.SIGCONT)
+    processes.send_signal(supervisord, signal.SIGTERM)
     killed = []
     if processes.wait_gone([supervisord], SUPERVISORD_STOP_S):
-        processes.send(supervisord, signal.SIGKILL)
+        processes.send_signal(supervisord, signal.SIGKILL)
         killed.append(f"supervisord of {host.name}")
     for child in processes.wait_gone(below, 2):
-        processes.send(child, signal.SIGKILL)
+        processes.send_signal(child, signal.SIGKILL)
         killed.append(f"{processes.describe(child.pid)} of {host.name}")
     return killed
 
@@ -296,12 +296,12 @@ def _sweep(lab: Lab) -> list[str]:
         if sshd:
             left += [sshd, *processes.descendants(sshd.pid)]
     for process in left:
-        processes.send(process, signal.SIGCONT)
-        processes.send(process, signal.SIGTERM)
+        processes.send_signal(process, signal.SIGCONT)
+        processes.send_signal(process, signal.SIGTERM)
     stubborn = processes.wait_gone(left, SUPERVISORD_STOP_S)
     killed = [processes.describe(process.pid) for process in stubborn]
     for process in stubborn:
-        processes.send(process, signal.SIGKILL)
+        processes.send_signal(process, signal.SIGKILL)
     still = processes.wait_gone(stubborn, 10)
     if still:
         raise OperationFailed(f"still running after SIGKILL: {', '.join(processes.describe(p.pid) for p in still)}")

@@ -46,7 +46,7 @@ def is_paused(pid: int) -> bool:
     return state_of(pid) == "T"
 
 
-def send(target: Process, number: signal.Signals) -> bool:
+def send_signal(target: Process, number: signal.Signals) -> bool:
     """Signal exactly this process. Returns False if it has exited."""
     if not is_alive(target):
         return False

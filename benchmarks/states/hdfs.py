@@ -32,7 +32,7 @@ from bdops.components.hdfs.state import (
     RoleName,
     RollingUpgrade,
     SingleCopies,
-    SnapshotsWanted,
+    SnapshotPolicy,
     VolumeState,
     WantedCopies,
     ZkfcState,
@@ -79,7 +79,7 @@ def generate(scale: float, seed: int, shape: str) -> HdfsState:
             wanted=(WantedCopies(copies=3, blocks=total, files=("/data/d0/part-0",)),),
         ),
         rolling_upgrade=RollingUpgrade(under_way=False),
-        backup_policy=SnapshotsWanted(directories=tuple(directories)),
+        backup_policy=SnapshotPolicy(directories=tuple(directories)),
         backups=tuple(
             DirectorySnapshots(path=p, snapshots=30, limit=65536, newest="daily", newest_at=NOW - timedelta(hours=3))
             for p in directories

@@ -104,7 +104,7 @@ def test_a_history_opens_and_keeps_its_results_when_a_run_is_added(stored: Path,
 
 def test_a_history_of_version_2_has_its_settings(stored: Path) -> None:
     seen = {
-        entry.traits.owner: entry.traits.values
+        entry.attributes.owner: entry.attributes.values
         for entry in History(stored / "13fa7b03/checks.sqlite3").seen("prod/kafka")
     }
     assert seen["topic orders"]["min.insync.replicas"] == "2"

@@ -167,7 +167,7 @@ def test_down_ends_what_a_dead_supervisord_left_behind(running: Own, monkeypatch
     lab = running.open(monkeypatch)
     supervisord = processes.from_pid_file(lab.host("node1").pid_file, lab.host("node1").supervisor_config)
     assert supervisord
-    processes.send(supervisord, signal.SIGKILL)
+    processes.send_signal(supervisord, signal.SIGKILL)
     assert processes.wait_gone([supervisord], 5) == []
     assert lab.pid(zk.PROGRAM, "node1") is None
     assert running.bdops("down").returncode == 0

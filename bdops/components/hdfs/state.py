@@ -441,7 +441,7 @@ class QuotaUse:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SnapshotsWanted:
+class SnapshotPolicy:
     """The inventory's snapshot policy: the directories, the maximum age, and that of the last restore test."""
 
     __pydantic_config__: ClassVar[dict[str, str]] = FORBID_EXTRA
@@ -515,7 +515,7 @@ class HdfsState:
     rolling_upgrade: RollingUpgrade | None = None
     block_pools: tuple[BlockPool, ...] | None = None
     beside: tuple[HdfsState, ...] = ()
-    backup_policy: SnapshotsWanted | None = None
+    backup_policy: SnapshotPolicy | None = None
     backups: tuple[DirectorySnapshots, ...] | None = None
     slow_servers: tuple[SlowServer, ...] | None = None
     quotas: tuple[QuotaUse, ...] | None = None

@@ -22,7 +22,7 @@ def serving(state: HostState) -> Mapping[str, bool | None]:
     return {}
 
 
-def traits(state: HostState) -> Iterator[Attributes]:
+def attributes(state: HostState) -> Iterator[Attributes]:
     """Yield the process ID of each service, so that a change shows a restart."""
     for host in state.hosts or ():
         for service in host.services or ():
@@ -49,5 +49,5 @@ COMPONENT = Component(
     serving=serving,
     gate_rules=RULES | COMMAND_RULES,
     driver=driver,
-    changes=ChangeTracking(traits=traits),
+    changes=ChangeTracking(attributes=attributes),
 )

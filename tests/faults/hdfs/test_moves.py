@@ -131,7 +131,7 @@ def dead(lab: Lab, host: str) -> Iterator[None]:
     sessions = processes.descendants(sshd.pid)
     lab.supervisor(host).stop(SSHD)
     for process in (*sessions, *balancers(lab)):
-        processes.send(process, signal.SIGKILL)
+        processes.send_signal(process, signal.SIGKILL)
     for role in hdfs.roles_of(host):
         lab.kill(role, host)
     try:

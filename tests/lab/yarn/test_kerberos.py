@@ -59,7 +59,7 @@ def test_a_restart_of_all_servers_loses_no_container(realm: Lab, operator: Bdops
 
 def test_applications_are_killed_and_a_node_is_drained_and_comes_back(realm: Lab, operator: Bdops) -> None:
     lab.done(operator, "yarn", "kill", ",".join(lab.running(realm)))
-    assert applications.named(lab.active(realm), "") == []
+    assert applications.find_applications(lab.active(realm), "") == []
     lab.done(operator, "yarn", "drain", "node4")
     assert lab.node_states(operator)["node4"] == "drained"
     lab.done(operator, "yarn", "undrain", "node4")

@@ -35,7 +35,7 @@ def active(lab: Lab) -> Instance:
 
 def running(lab: Lab) -> dict[str, int]:
     """How many containers YARN counts of each application that runs."""
-    return {app["id"]: app["runningContainers"] for app in applications.named(active(lab), "", "RUNNING")}
+    return {app["id"]: app["runningContainers"] for app in applications.find_applications(active(lab), "", "RUNNING")}
 
 
 def excluded(lab: Lab) -> list[str]:

@@ -35,7 +35,7 @@ def kafka(retention: str, **partitions: int) -> Any:
 
 def recorded(history: History, *states: Any) -> list[tuple[str, tuple[str, ...], str, datetime | None, datetime]]:
     for number, state in enumerate(states):
-        history.record([RESULT], at(5 * number), {"prod/kafka": component("kafka").changes.traits(state)})
+        history.record([RESULT], at(5 * number), {"prod/kafka": component("kafka").changes.attributes(state)})
     merged = merge_events((), (), (difference_event("prod/kafka", d) for d in history.differences("prod/kafka", at(0))))
     return [(h.kind, h.objects, h.what, h.not_before, h.at) for h in merged]
 
@@ -50,8 +50,8 @@ def test_changed_topics_and_settings_are_listed_and_folded(tmp_path: Path) -> No
 
 
 def test_a_run_that_could_not_read_the_topics_deletes_none_and_makes_the_time_less_exact(tmp_path: Path) -> None:
-    blind = replace(kafka("9", a=1), topics=None, topic_configs=None)
-    assert recorded(History(tmp_path / "h"), kafka("9", a=1), blind, kafka("5", a=1)) == [
+    unread = replace(kafka("9", a=1), topics=None, topic_configs=None)
+    assert recorded(History(tmp_path / "h"), kafka("9", a=1), unread, kafka("5", a=1)) == [
         ("setting", ("topic a",), "retention.ms: 9 -> 5", at(0), at(10))
     ]
 

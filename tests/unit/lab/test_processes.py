@@ -43,9 +43,9 @@ def test_a_process_that_started_at_another_time_is_not_signalled(sleeper: subpro
     process = processes.process(sleeper.pid)
     assert process
     earlier = Process(process.pid, process.start_ticks - 1)
-    assert not processes.send(earlier, signal.SIGKILL)
+    assert not processes.send_signal(earlier, signal.SIGKILL)
     assert processes.is_alive(process)
-    assert processes.send(process, signal.SIGKILL)
+    assert processes.send_signal(process, signal.SIGKILL)
 
 
 def test_a_lab_finds_its_own_by_the_mark_and_nobody_elses(sleeper: subprocess.Popen[bytes], tmp_path: Path) -> None:
@@ -58,7 +58,7 @@ def test_a_paused_process_is_alive_and_paused(sleeper: subprocess.Popen[bytes]) 
     process = processes.process(sleeper.pid)
     assert process
     assert not processes.is_paused(process.pid)
-    processes.send(process, signal.SIGSTOP)
+    processes.send_signal(process, signal.SIGSTOP)
     while not processes.is_paused(process.pid):
         time.sleep(0.01)
     assert processes.is_alive(process)
@@ -87,7 +87,7 @@ def test_descendants_are_children_and_theirs() -> None:
         below = processes.descendants(parent.pid)
         assert len(below) == 1
         for process in below:
-            processes.send(process, signal.SIGKILL)
+            processes.send_signal(process, signal.SIGKILL)
 
 
 def test_age_and_memory_are_those_of_the_process() -> None:

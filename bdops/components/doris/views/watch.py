@@ -42,5 +42,7 @@ def _start_times(state: DorisState) -> Iterator[StartTime]:
 
 
 CHANGES: ChangeTracking[DorisState] = ChangeTracking(
-    traits=_attributes, dated=_start_times, blind="bdops does not compare tables, and only a few settings of the FEs"
+    attributes=_attributes,
+    dated=_start_times,
+    not_compared="bdops does not compare tables, and only a few settings of the FEs",
 )

@@ -70,7 +70,7 @@ def _check_misplaced(state: EsState, metrics: tuple[Metric, ...]) -> Verdict:
         (copy, refusal)
         for copies in copies_by_shard(state).values()
         for copy in copies
-        if copy.state == "STARTED" and copy.node and (refusal := allocation.unwanted(copies, copy.node))
+        if copy.state == "STARTED" and copy.node and (refusal := allocation.reason_to_leave(copies, copy.node))
     )
     if not misplaced:
         return Verdict("every copy could be reassigned after a restart of its node", metrics=metrics)

@@ -223,7 +223,7 @@ class Allocation:
         """Return `node3 has 4`, or `node3 would have 4` if copies were placed there."""
         return f"{node} {'would have' if node in self._placed else 'has'} {count}"
 
-    def unwanted(self, copies: Sequence[Shard], node: str) -> Refusal | None:
+    def reason_to_leave(self, copies: Sequence[Shard], node: str) -> Refusal | None:
         """Return why a copy is stuck on a node that its index does not allow, or None if it may stay or can leave."""
         if node not in self._members:
             return None
@@ -319,8 +319,8 @@ class Allocation:
             groups: dict[object, list[str]] = defaultdict(list)
             for node in self._members:
                 if (refusal := self._index_refusal(index, node)) is None or not refusal.sure:
-                    traits = self._zones[node], refusal is None, node in self._cacheless
-                    groups[node if self._counts_copies(index) else traits].append(node)
+                    signature = self._zones[node], refusal is None, node in self._cacheless
+                    groups[node if self._counts_copies(index) else signature].append(node)
             self._targets[kind] = list(groups.values())
         return self._targets[kind]
 

@@ -117,7 +117,7 @@ class Movement:
         for (index, _), copies in self._copies[False].items():
             outside = [s for s in copies if s.node and s.node not in places] if index == name else []
             if outside and not places:
-                return self.rules.unwanted(copies, outside[0].node or "")
+                return self.rules.reason_to_leave(copies, outside[0].node or "")
             refusals = [self.stays(s) or refusal for s in outside for refusal in self.answers(s, places).values()]
             if refusals and all(refusal and refusal.sure for refusal in refusals):
                 return refusals[0]

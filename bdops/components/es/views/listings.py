@@ -41,7 +41,8 @@ def _start_times(state: EsState) -> Iterator[StartTime]:
 
 
 CHANGES: ChangeTracking[EsState] = ChangeTracking(
-    traits=_attributes,
+    attributes=_attributes,
     dated=_start_times,
-    blind="bdops only compares an index's replicas, blocks and allocation settings, not its mappings or templates",
+    not_compared="bdops only compares an index's replicas, blocks and allocation settings, not its mappings or "
+    "templates",
 )

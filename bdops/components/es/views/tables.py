@@ -47,8 +47,8 @@ def status(state: EsState) -> Report:
             "unassigned_shards": health.unassigned_shards,
         }
     if state.settings:
-        left = {**state.settings.persistent, **state.settings.transient}
-        facts["settings"] = ", ".join(f"{k}={v}" for k, v in sorted(left.items())) or "none set"
+        settings = {**state.settings.persistent, **state.settings.transient}
+        facts["settings"] = ", ".join(f"{k}={v}" for k, v in sorted(settings.items())) or "none set"
     for field, why in state.unread.items():
         facts[f"not known: {field}"] = why
     known = health is not None and not health.timed_out
@@ -335,12 +335,12 @@ def _summarize_why(total: int, unassigned: int, starting: int, stuck: int) -> st
 def _stuck_rows(state: EsState, shards: list[Shard]) -> Iterator[dict[str, Any]]:
     """Yield the started copies that should leave their node, because of a drain or a filter, and cannot."""
     allocation, leaving = Allocation(state), draining_nodes(state)
-    held = simulate_drain(state, leaving).refusals if any(s.node in leaving for s in shards) else {}
+    refusals = simulate_drain(state, leaving).refusals if any(s.node in leaving for s in shards) else {}
     for copies in by_shard(shards).values():
         for copy in copies:
             if copy.state != "STARTED" or not copy.node:
                 continue
-            if refusal := (held.get(copy.name) if copy.node in leaving else None) or allocation.unwanted(
+            if refusal := (refusals.get(copy.name) if copy.node in leaving else None) or allocation.reason_to_leave(
                 copies, copy.node
             ):
                 meaning = "started, but should leave this node and cannot"

@@ -33,7 +33,7 @@ def _attributes(state: FlinkState) -> Iterator[Attributes]:
 
 
 CHANGES: ChangeTracking[FlinkState] = ChangeTracking(
-    traits=_attributes, blind="bdops does not compare Flink's configuration or jars"
+    attributes=_attributes, not_compared="bdops does not compare Flink's configuration or jars"
 )
 
 

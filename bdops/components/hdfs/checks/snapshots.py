@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.hdfs.state import DirectorySnapshots, HdfsState, SnapshotsWanted
+from bdops.components.hdfs.state import DirectorySnapshots, HdfsState, SnapshotPolicy
 from bdops.core.units import plural
 from bdops.snapshots.checks import AGE, RESTORE_TEST_AGE, age_limit, evaluate_restore_test_age, evaluate_snapshot_age
 from bdops.snapshots.status import SnapshotStatus, age_verdict, failure_verdict, restore_test_verdict
 
 
 def _configured_directories(state: HdfsState) -> list[DirectorySnapshots]:
-    configured = frozenset((state.backup_policy or SnapshotsWanted()).directories)
+    configured = frozenset((state.backup_policy or SnapshotPolicy()).directories)
     return [b for b in state.backups or () if b.path in configured]
 
 
@@ -23,7 +23,7 @@ def _combine(results: list[tuple[Finding, tuple[Metric, ...]]]) -> Verdict:
 
 
 def check_snapshot_age(state: HdfsState, limits: Limits) -> Verdict:
-    policy = state.backup_policy or SnapshotsWanted()
+    policy = state.backup_policy or SnapshotPolicy()
     limit = age_limit(limits, policy.max_age_h)
     directories = _configured_directories(state)
     if not directories:
@@ -70,7 +70,7 @@ def check_failed(state: HdfsState, limits: Limits) -> Verdict:
 def check_restore_test_age(state: HdfsState, limits: Limits) -> Verdict:
     """Evaluate the restore tests of all directories together, and those of the images."""
     policy, directories, images = (
-        state.backup_policy or SnapshotsWanted(),
+        state.backup_policy or SnapshotPolicy(),
         _configured_directories(state),
         _images(state),
     )

@@ -9,7 +9,7 @@ from bdops.components.hdfs.client.namenode import NameNode
 from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.snapshots import calls
 from bdops.components.hdfs.snapshots.catalogue import Catalogue, build_records
-from bdops.components.hdfs.state import DirectorySnapshots, SnapshotsWanted
+from bdops.components.hdfs.state import DirectorySnapshots, SnapshotPolicy
 from bdops.core.model import Deployment
 from bdops.errors import NotAuthorised
 from bdops.snapshots.record import SnapshotRecord, newest_tested, newest_trusted
@@ -17,8 +17,8 @@ from bdops.snapshots.restore_tests import unresolved_failure
 from bdops.snapshots.status import SnapshotStatus, read_directory_status
 
 
-def snapshot_policy(settings: Settings) -> SnapshotsWanted:
-    return SnapshotsWanted(
+def snapshot_policy(settings: Settings) -> SnapshotPolicy:
+    return SnapshotPolicy(
         directories=settings.snapshot_dirs,
         max_age_h=settings.snapshot_max_age_h,
         proved_max_age_d=settings.backup_proved_max_age_d,

@@ -44,7 +44,7 @@ def _start_times(state: HdfsState) -> Iterator[StartTime]:
 
 
 CHANGE_TRACKING: ChangeTracking[HdfsState] = ChangeTracking(
-    traits=_attributes,
+    attributes=_attributes,
     dated=_start_times,
-    blind="bdops does not compare files or hdfs-site.xml. The NameNode's audit log shows who changed which file",
+    not_compared="bdops does not compare files or hdfs-site.xml. The NameNode's audit log shows who changed which file",
 )

@@ -10,14 +10,14 @@ from bdops.diagnosis.attributes import Attributes, ChangeTracking
 from bdops.plugin.listing import Listing, Values
 
 
-def _server(state: HiveState, row: Values) -> list[str]:
+def _instances_for_row(state: HiveState, row: Values) -> list[str]:
     return [server.name for server in state.servers or () if server.short == row["server"]]
 
 
 LISTS: tuple[Listing[HiveState], ...] = (
-    Listing("status", lists.status, servers=_server),
-    Listing("queries", lists.queries, servers=_server),
-    Listing("sessions", lists.sessions, servers=_server),
+    Listing("status", lists.status, servers=_instances_for_row),
+    Listing("queries", lists.queries, servers=_instances_for_row),
+    Listing("sessions", lists.sessions, servers=_instances_for_row),
 )
 
 
@@ -26,5 +26,5 @@ def _attributes(state: HiveState) -> Iterator[Attributes]:
 
 
 CHANGE_TRACKING: ChangeTracking[HiveState] = ChangeTracking(
-    traits=_attributes, blind="bdops compares no tables, and few of Hive's settings"
+    attributes=_attributes, not_compared="bdops compares no tables, and few of Hive's settings"
 )

@@ -11,7 +11,7 @@ from typing import TypeVar
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import labels, missing_servers_note, portion
+from bdops.components.kafka.checks.common import format_count_of_total, labels, missing_servers_note
 from bdops.components.kafka.facts.cluster import (
     blamed_instances,
     broker_label,
@@ -163,7 +163,7 @@ def _check_off_preferred(state: KafkaState, limits: Limits) -> Verdict:
     severity = limits["off"].severity(percent)
     reported = displaced if severity is not Severity.OK else []
     return Verdict(
-        f"{portion(len(displaced), total, 'partition')} not on the preferred leader",
+        f"{format_count_of_total(len(displaced), total, 'partition')} not on the preferred leader",
         tuple(_off_preferred_finding(state, name, p, severity) for name, p in reported),
         (limits["off"].metric(round(percent, 1), "off_preferred"),),
     )

@@ -21,7 +21,7 @@ def impact_note(topic: Topic) -> str:
     return f"; {_IMPACT[topic.name]}" if topic.name in _IMPACT else ""
 
 
-def portion(count: int, total: int, noun: str, nouns: str | None = None) -> str:
+def format_count_of_total(count: int, total: int, noun: str, nouns: str | None = None) -> str:
     """Return the subject and verb of a summary: `1 of 4 brokers is`, `2 of 4 brokers are`."""
     return f"{count} of {plural(total, noun, nouns)} {'is' if count == 1 else 'are'}"
 

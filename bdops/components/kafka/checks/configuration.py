@@ -7,7 +7,12 @@ from collections.abc import Sequence
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
-from bdops.components.kafka.checks.common import bootstrap_server, impact_note, missing_servers_note, portion
+from bdops.components.kafka.checks.common import (
+    bootstrap_server,
+    format_count_of_total,
+    impact_note,
+    missing_servers_note,
+)
 from bdops.components.kafka.facts.cluster import (
     adding_replicas,
     blamed_instances,
@@ -81,7 +86,10 @@ def _check_replication_factor(state: KafkaState, limits: Limits) -> Verdict | No
     else:
         advice = _diagnose_low_factor(state, [f.object for f in findings])
     return Verdict(
-        f"{portion(len(findings), total, 'topic')} short of replicas", tuple(findings), metrics, advice=[advice]
+        f"{format_count_of_total(len(findings), total, 'topic')} short of replicas",
+        tuple(findings),
+        metrics,
+        advice=[advice],
     )
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
 from bdops.components.kafka.checks.balance import DISK_SKEW
-from bdops.components.kafka.checks.common import bootstrap_server, portion, unavailable_findings
+from bdops.components.kafka.checks.common import bootstrap_server, format_count_of_total, unavailable_findings
 from bdops.components.kafka.checks.last_replica import diagnose_failed_disks
 from bdops.components.kafka.checks.logs import DEFAULT_SEGMENT_BYTES, oversized_logs
 from bdops.components.kafka.facts.cluster import blamed_instances, broker_label, instance_names, live_brokers
@@ -38,7 +38,7 @@ def _check_offline(state: KafkaState, limits: Limits) -> Verdict:
     )
     total = len(findings) + sum(not d.error for d in dirs)
     return Verdict(
-        f"{portion(len(findings), total, 'log directory', 'log directories')} offline",
+        f"{format_count_of_total(len(findings), total, 'log directory', 'log directories')} offline",
         (*findings, *unavailable_findings(state, "log_dirs")),
         (Metric("offline_log_dirs", len(findings)),),
         advice=(diagnose_failed_disks(state) or [_diagnose_probably_full(state, limits["full"])]) if findings else [],

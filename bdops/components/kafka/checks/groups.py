@@ -7,7 +7,7 @@ from functools import partial
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import bootstrap_server, portion, unavailable_findings
+from bdops.components.kafka.checks.common import bootstrap_server, format_count_of_total, unavailable_findings
 from bdops.components.kafka.facts.cluster import blamed_instances, instance_names, partition_key
 from bdops.components.kafka.facts.groups import group_lags, offsets_retention_s, unable_to_commit
 from bdops.components.kafka.facts.lag import Condition, GroupLag, LagRules, PartitionLag, window_s
@@ -50,7 +50,7 @@ def _check_condition(condition: Condition, severity: Severity, state: KafkaState
     commits = condition in (Condition.LAGGING, Condition.REWOUND)
     blocked = {} if commits else unable_to_commit(state, OFFSETS_TOPIC, (g.group.name for g in affected))
     findings = [_group_finding(g, condition, severity, blocked.get(g.group.name)) for g in affected]
-    summary = f"{portion(len(affected), len(lags), 'group')} {condition.value}"
+    summary = f"{format_count_of_total(len(affected), len(lags), 'group')} {condition.value}"
     if not affected:
         summary += f" ({_describe_window(state, lags, condition)})"
     abandoned = (

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict, worst
 from bdops.components.kafka.checks.broker_ids import diagnose_removed, diagnose_renumbered
-from bdops.components.kafka.checks.common import bootstrap_server, impact_note, labels, portion
+from bdops.components.kafka.checks.common import bootstrap_server, format_count_of_total, impact_note, labels
 from bdops.components.kafka.checks.lagging_replicas import diagnose_lagging_replicas
 from bdops.components.kafka.checks.last_replica import diagnose_down_last_replica, diagnose_failed_disks
 from bdops.components.kafka.facts.cluster import (
@@ -109,7 +109,12 @@ def _check_under_replicated(state: KafkaState, limits: Limits) -> Verdict:
     advice = diagnose_renumbered(state, brokers) or _diagnose_missing_replicas(state, brokers)
     if not advice and not any(p.has_leader for _, p, _ in partitions):
         advice = [Advice("kafka.partitions.no_leader_to_follow")]
-    return Verdict(f"{portion(len(partitions), total, 'partition')} under-replicated", findings, metrics, advice=advice)
+    return Verdict(
+        f"{format_count_of_total(len(partitions), total, 'partition')} under-replicated",
+        findings,
+        metrics,
+        advice=advice,
+    )
 
 
 def _offline_culprits(state: KafkaState, p: Partition) -> tuple[int, ...]:
@@ -148,7 +153,9 @@ def _check_offline(state: KafkaState, limits: Limits) -> Verdict:
         or diagnose_removed(state, brokers)
         or diagnose_down_last_replica(state, brokers)
     )
-    return Verdict(f"{portion(len(findings), total, 'partition')} offline", tuple(findings), metrics, advice=advice)
+    return Verdict(
+        f"{format_count_of_total(len(findings), total, 'partition')} offline", tuple(findings), metrics, advice=advice
+    )
 
 
 def _near_min_isr(state: KafkaState) -> Iterator[tuple[Topic, Partition, int]]:
@@ -192,7 +199,7 @@ def _check_under_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
         _min_isr_finding(state, t, p, Severity.CRITICAL, f"writes with acks=all are rejected{impact_note(t)}")
         for t, p in partitions
     ]
-    summary = f"{portion(len(findings), partition_count(state), 'partition')} below min.insync.replicas"
+    summary = f"{format_count_of_total(len(findings), partition_count(state), 'partition')} below min.insync.replicas"
     metric = limits["partitions"].metric(len(findings), "under_min_isr")
     return _min_isr_verdict(state, summary, findings, metric, _diagnose_under_min_isr(state, partitions))
 
@@ -218,7 +225,7 @@ def _check_at_min_isr(state: KafkaState, limits: Limits) -> Verdict | None:
     # A partition with exactly min.insync.replicas replicas is always at the minimum. KAFKA_RF_LOW reports that.
     partitions = [(t, p) for t, p, required in _near_min_isr(state) if required == len(p.isr) < len(p.expected_isr)]
     findings = [_min_isr_finding(state, t, p, Severity.WARNING, "one more failure stops writes") for t, p in partitions]
-    summary = f"{portion(len(findings), partition_count(state), 'partition')} at min.insync.replicas"
+    summary = f"{format_count_of_total(len(findings), partition_count(state), 'partition')} at min.insync.replicas"
     metric = limits["partitions"].metric(len(findings), "at_min_isr")
     return _min_isr_verdict(state, summary, findings, metric, _diagnose_at_min_isr(state, partitions))
 

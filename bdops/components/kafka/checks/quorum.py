@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import labels, portion
+from bdops.components.kafka.checks.common import format_count_of_total, labels
 from bdops.components.kafka.facts.cluster import (
     FLAPPING_ELECTIONS,
     VOTELESS_REASON,
@@ -85,7 +85,10 @@ def _voters_verdict(
         for v in lagging
     ]
     if lagging:
-        summary = f"{portion(len(lagging), len(voters), 'voter')} behind; the quorum needs {quorum.needed} in sync"
+        summary = (
+            f"{format_count_of_total(len(lagging), len(voters), 'voter')} behind; the quorum needs "
+            f"{quorum.needed} in sync"
+        )
     elif mismatches:
         summary = "the voters differ from the controllers in the inventory"
     elif flapping:

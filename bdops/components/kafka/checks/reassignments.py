@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import labels, portion, unavailable_findings
+from bdops.components.kafka.checks.common import format_count_of_total, labels, unavailable_findings
 from bdops.components.kafka.facts.cluster import (
     blamed_instances,
     broker_label,
@@ -153,7 +153,7 @@ def _check_reassignments(state: KafkaState, limits: Limits) -> Verdict:
     metrics = (Metric("reassignments", total), Metric("stuck", len(stuck)))
     if not stuck:
         return Verdict(f"{plural(total, 'reassignment')} running", findings, metrics)
-    summary = f"{portion(len(stuck), total, 'reassignment')} stuck"
+    summary = f"{format_count_of_total(len(stuck), total, 'reassignment')} stuck"
     return Verdict(summary, findings, metrics, advice=[_diagnose_stuck(state, stuck)])
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Metric, Severity, Verdict
 from bdops.components.kafka.checks.broker_ids import diagnose_id_mismatch, id_mismatches
-from bdops.components.kafka.checks.common import portion
+from bdops.components.kafka.checks.common import format_count_of_total
 from bdops.components.kafka.checks.last_replica import diagnose_down_last_replica, diagnose_removed_last_replica
 from bdops.components.kafka.facts.cluster import has_process, instance_names, short_name
 from bdops.components.kafka.facts.upgrades import split_by_kraft
@@ -51,7 +51,8 @@ def _check_unreachable(state: KafkaState, limits: Limits) -> Verdict:
     )
     names = [s.name for s in failed]
     summary = (
-        f"{portion(len(failed), len(servers), 'server')} {_status(failed)}: {format_list(map(short_name, names), 3)}"
+        f"{format_count_of_total(len(failed), len(servers), 'server')} {_status(failed)}: "
+        f"{format_list(map(short_name, names), 3)}"
     )
     last_replica = diagnose_down_last_replica(state, [b for b, name in instance_names(state).items() if name in names])
     if from_logs := exit_hint(state.logs, LOG_RULES, names):
@@ -95,7 +96,7 @@ def _check_missing(state: KafkaState, limits: Limits) -> Verdict:
     brokers = [s for s in state.expected or () if "broker" in s.roles and s.name not in state.decommissioned]
     missing = [s for s in brokers if s.name not in registered]
     summary = (
-        f"{portion(len(missing), len(brokers), 'broker')} not registered: "
+        f"{format_count_of_total(len(missing), len(brokers), 'broker')} not registered: "
         f"{format_list((short_name(s.name) for s in missing), 3)}"
         if missing
         else f"{plural(len(brokers), 'broker')} registered"
@@ -163,7 +164,7 @@ def _check_fenced(state: KafkaState, limits: Limits) -> Verdict:
         else:
             detail = f"fenced; {_STARTING}" if has_process(state, broker) else "fenced, so it serves no partitions"
             findings.append(Finding(name, Severity.CRITICAL, detail, (name,)))
-    summary = f"{portion(len(fenced), len(state.brokers or ()), 'broker')} fenced"
+    summary = f"{format_count_of_total(len(fenced), len(state.brokers or ()), 'broker')} fenced"
     return Verdict(summary, tuple(findings), metrics, advice=_diagnose_fenced(state, fenced, removed))
 
 
@@ -185,7 +186,7 @@ def _check_unknown(state: KafkaState, limits: Limits) -> Verdict:
     findings = tuple(_unknown_finding(b) for b in state.brokers or () if b.id not in instance_names(state))
     if not findings:
         return Verdict("every broker is in the inventory")
-    summary = f"{portion(len(findings), len(state.brokers or ()), 'broker')} not in the inventory"
+    summary = f"{format_count_of_total(len(findings), len(state.brokers or ()), 'broker')} not in the inventory"
     return Verdict(summary, findings, advice=diagnose_id_mismatch(state))
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
-from bdops.components.kafka.checks.common import portion
+from bdops.components.kafka.checks.common import format_count_of_total
 from bdops.components.kafka.checks.lagging_replicas import diagnose_protocol_mismatch
 from bdops.components.kafka.facts.cluster import (
     blamed_instances,
@@ -56,7 +56,7 @@ def _check_upgrade(state: KafkaState, limits: Limits) -> Verdict | None:
         advice = (
             diagnose_protocol_mismatch(state) or _diagnose_server_down(state) or Advice("kafka.upgrade.mixed_versions")
         )
-        summary = f"{portion(len(older), len(servers), 'server')} on an older version"
+        summary = f"{format_count_of_total(len(older), len(servers), 'server')} on an older version"
         return Verdict(summary, (*_incompatible_brokers(state), *older), advice=[advice])
     return _finalization_verdict(state, servers)
 
@@ -133,7 +133,7 @@ def _check_certificates(state: KafkaState, limits: Limits) -> Verdict | None:
     if not remaining:
         return None
     summary = (
-        f"{portion(len(findings), len(remaining), 'certificate')} due for renewal"
+        f"{format_count_of_total(len(findings), len(remaining), 'certificate')} due for renewal"
         if findings
         else f"the certificates are valid for {format_duration(min(remaining))}"
     )

@@ -35,7 +35,7 @@ LISTS: tuple[Listing[KafkaState], ...] = (
 )
 
 
-def _traits(state: KafkaState) -> Iterator[Attributes]:
+def _attributes(state: KafkaState) -> Iterator[Attributes]:
     if state.topics is not None:
         # Use the lowest replica count, because a partition has more during a reassignment.
         shapes = {
@@ -51,7 +51,7 @@ def _traits(state: KafkaState) -> Iterator[Attributes]:
 
 
 CHANGE_TRACKING: ChangeTracking[KafkaState] = ChangeTracking(
-    traits=_traits,
-    blind="bdops compares only the settings that its checks read, and retention. "
+    attributes=_attributes,
+    not_compared="bdops compares only the settings that its checks read, and retention. "
     "`bdops kafka snapshot diff` compares all settings, ACLs and quotas",
 )

@@ -53,7 +53,7 @@ def _attributes(state: TrinoState) -> Iterator[Attributes]:
 
 
 CHANGES: ChangeTracking[TrinoState] = ChangeTracking(
-    traits=_attributes, blind="bdops does not compare Trino's properties or rules"
+    attributes=_attributes, not_compared="bdops does not compare Trino's properties or rules"
 )
 
 

@@ -70,7 +70,7 @@ MASTER_MB = 256
 FOR_EVER = "exec sleep 1000000"
 
 
-def master(lab: Lab, containers: int, command: str = FOR_EVER) -> str:
+def master_command(lab: Lab, containers: int, command: str = FOR_EVER) -> str:
     """Return the command of a master that runs `command` in this many containers."""
     start = argv(lab, HOSTS[0], heap_mb=48, main=MASTER, classes=[_classes(lab)])
     # The NodeManager puts the line between double quotation marks.
@@ -104,7 +104,9 @@ def submit(manager: Instance, name: str, command: str, *, queue: str = "default"
     return str(new)
 
 
-def named(manager: Instance, name: str, states: str = "NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING") -> list[Any]:
+def find_applications(
+    manager: Instance, name: str, states: str = "NEW,NEW_SAVING,SUBMITTED,ACCEPTED,RUNNING"
+) -> list[Any]:
     """Return the applications in these states whose names start with `name`."""
     apps = (request(manager, f"{CLUSTER}/apps", states=states)["apps"] or {}).get("app", [])
     return [app for app in apps if app["name"].startswith(name)]
@@ -113,20 +115,22 @@ def named(manager: Instance, name: str, states: str = "NEW,NEW_SAVING,SUBMITTED,
 def kill(lab: Lab, name: str) -> None:
     """Kill the applications whose names start with `name`, and wait for them to end."""
     manager = active(managers_of(lab))
-    for app in named(manager, name):
+    for app in find_applications(manager, name):
         request(manager, f"{CLUSTER}/apps/{app['id']}/state", method="PUT", body={"state": "KILLED"})
-    lab.wait(f"the end of {name}", lambda: not named(manager, name), START_S)
+    lab.wait(f"the end of {name}", lambda: not find_applications(manager, name), START_S)
 
 
 def load(lab: Lab, factor: float, say: ProgressCallback) -> None:
     """Submit three applications that run until they are killed."""
     manager, containers = active(managers_of(lab)), max(1, min(8, round(4 * factor)))
-    existing = {app["name"] for app in named(manager, "load-")}
+    existing = {app["name"] for app in find_applications(manager, "load-")}
     for name, queue in {"load-orders": "default", "load-clicks": "default", "load-reports": "batch"}.items():
         if name not in existing:
-            submit(manager, name, master(lab, containers), queue=queue)
+            submit(manager, name, master_command(lab, containers), queue=queue)
     lab.wait(
         "the applications to run",
-        lambda: sum(app["runningContainers"] > containers for app in named(manager, "load-", "RUNNING")) == 3,
+        lambda: (
+            sum(app["runningContainers"] > containers for app in find_applications(manager, "load-", "RUNNING")) == 3
+        ),
         START_S,
     )

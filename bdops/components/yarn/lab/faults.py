@@ -167,8 +167,12 @@ def end_applications(lab: Lab, target: str | None) -> None:
 def _hold(lab: Lab, count: int, for_s: float) -> None:
     """Fill the small queue's limit for masters with one application, and submit `count` more that must wait."""
     manager = _active(lab)
-    applications.submit(manager, f"{NAME}first", applications.master(lab, 1), queue="small")
-    lab.wait("the first application", lambda: bool(applications.named(manager, f"{NAME}first", "RUNNING")), START_S)
+    applications.submit(manager, f"{NAME}first", applications.master_command(lab, 1), queue="small")
+    lab.wait(
+        "the first application",
+        lambda: bool(applications.find_applications(manager, f"{NAME}first", "RUNNING")),
+        START_S,
+    )
     for number in range(count):
         applications.submit(manager, f"{NAME}{number}", applications.FOR_EVER, queue="small")
     _await(
@@ -198,7 +202,7 @@ def fail_applications(lab: Lab, target: str | None) -> None:
     manager = _active(lab)
     for number in range(12):
         applications.submit(manager, f"{NAME}{number}", "exit 3")
-    lab.wait("the applications to fail", lambda: not applications.named(manager, NAME), SHOWS_S)
+    lab.wait("the applications to fail", lambda: not applications.find_applications(manager, NAME), SHOWS_S)
 
 
 def _caches(lab: Lab, host: str) -> list[Path]:
@@ -224,8 +228,8 @@ def break_user(lab: Lab, target: str | None) -> None:
         own = _worker(state, host).own
         if own and (own.failed or 0) >= MIN_CONTAINERS + (own.completed or 0) + (own.killed or 0):
             return True
-        if not applications.named(manager, NAME):  # the last one is over, or its master has landed there
-            applications.submit(guest, f"{NAME}short", applications.master(lab, 60, "true"))
+        if not applications.find_applications(manager, NAME):  # the last one is over, or its master has landed there
+            applications.submit(guest, f"{NAME}short", applications.master_command(lab, 60, "true"))
         return False
 
     _await(lab, f"containers to fail on {host}", fails)

@@ -45,5 +45,5 @@ def _start_times(state: YarnState) -> Iterator[StartTime]:
 
 
 CHANGE_TRACKING: ChangeTracking[YarnState] = ChangeTracking(
-    traits=_attributes, dated=_start_times, blind="Queue limits and most of yarn-site.xml are not compared"
+    attributes=_attributes, dated=_start_times, not_compared="Queue limits and most of yarn-site.xml are not compared"
 )

@@ -32,5 +32,5 @@ def _attributes(state: ZkState) -> Iterator[Attributes]:
 
 
 CHANGE_TRACKING: ChangeTracking[ZkState] = ChangeTracking(
-    traits=_attributes, blind="Znodes and zoo.cfg are not compared"
+    attributes=_attributes, not_compared="Znodes and zoo.cfg are not compared"
 )

@@ -52,7 +52,7 @@ def read_layout(path: Path, *, brokers: Iterable[BrokerRow] = ()) -> LoadedLayou
     """
     with _gc_paused():
         source, state = _source(path)
-    return _loaded(source, state, brokers)
+    return _build_layout(source, state, brokers)
 
 
 def layout_from_state(state: KafkaState, *, brokers: Iterable[BrokerRow] = ()) -> LoadedLayout:
@@ -61,7 +61,7 @@ def layout_from_state(state: KafkaState, *, brokers: Iterable[BrokerRow] = ()) -
     Entries of `brokers` that are not registered count as dead. Raises StateUnknown.
     """
     known = {b.id for b in state.brokers or ()}
-    return _loaded(source_from_state(state), state, [replace(b, live=b.live and b.id in known) for b in brokers])
+    return _build_layout(source_from_state(state), state, [replace(b, live=b.live and b.id in known) for b in brokers])
 
 
 def with_rates(now: LoadedLayout, before: LoadedLayout) -> LoadedLayout:
@@ -101,7 +101,7 @@ def without_racks(layout: Layout) -> Layout:
     return replace(layout, nodes=replace(layout.nodes, zone=none, update_domain=none, zones=(), update_domains=()))
 
 
-def _loaded(source: Source, state: KafkaState | None, brokers: Iterable[BrokerRow]) -> LoadedLayout:
+def _build_layout(source: Source, state: KafkaState | None, brokers: Iterable[BrokerRow]) -> LoadedLayout:
     extra = {b.id: b for b in brokers}
     if extra:
         known = {b.id: b for b in source.brokers}
