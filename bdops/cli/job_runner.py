@@ -51,8 +51,8 @@ def build_plan(session: Session, site: Site, command: str, parts: Sequence[Part]
     cluster = site.cluster
     session.doing(f"planning {command}")
     if not session.dry_run and session.take_plan is None and not given.get("beside"):
-        boards = filter(None, site.boards(site.drivers))
-        require_free(site.pool, cluster.name, cluster.hosts, list(boards))
+        markers = filter(None, site.job_markers(site.drivers))
+        require_free(site.pool, cluster.name, cluster.hosts, list(markers))
     return make_plan(command, cluster.name, parts, site.pool, plan_options(session, given))
 
 

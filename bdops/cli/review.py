@@ -90,7 +90,7 @@ def _undo_notes(plan: Plan, site: Site) -> tuple[str, ...]:
     notes: list[str] = []
     unknown: list[str] = []
     for step in plan.steps:
-        descriptions = {**_SERVICE_UNDO_NOTES, **site.drivers[step.component].way_back}
+        descriptions = {**_SERVICE_UNDO_NOTES, **site.drivers[step.component].undo_notes}
         matches = [descriptions[action] for action in step.acts if action in descriptions]
         notes += matches
         unknown += [] if matches else [action for action in step.acts if action != GATE]

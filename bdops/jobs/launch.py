@@ -60,7 +60,7 @@ class Site:
 
     def lease(self, owner: LeaseOwner, components: Collection[str]) -> Lease:
         """Return the lease for a job on these components."""
-        markers = self.boards(components)
+        markers = self.job_markers(components)
         return Lease(
             self.pool,
             self.cluster.name,
@@ -71,7 +71,7 @@ class Site:
             alone=self.alone,
         )
 
-    def boards(self, components: Collection[str]) -> list[JobMarker | None]:
+    def job_markers(self, components: Collection[str]) -> list[JobMarker | None]:
         """Return the marker of each system that a job on these components may touch."""
         return [driver.job_marker() for driver in self.keepers or [self.drivers[name] for name in components]]
 

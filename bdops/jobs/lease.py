@@ -115,14 +115,14 @@ class Lease:
         cluster: str,
         hosts: Sequence[Host],
         owner: LeaseOwner,
-        boards: Sequence[JobMarker] = (),
+        markers: Sequence[JobMarker] = (),
         *,
         systems: int = 0,
         alone: bool = False,
     ) -> None:
         self.cluster = cluster
         self.owner = owner
-        self._markers = boards
+        self._markers = markers
         self._systems = systems
         self._alone = alone
         self._has_hosts: bool | None = None
@@ -281,9 +281,9 @@ class NoLease(Lease):
         return None
 
 
-def require_free(pool: SshPool, cluster: str, hosts: Sequence[Host], boards: Sequence[JobMarker] = ()) -> None:
+def require_free(pool: SshPool, cluster: str, hosts: Sequence[Host], markers: Sequence[JobMarker] = ()) -> None:
     """Raise LeaseHeld if another job holds the cluster's lease."""
-    for marker in boards:
+    for marker in markers:
         owner = None
         with suppress(BdopsError):  # Taking the lease reports this error later.
             owner = marker.holder()

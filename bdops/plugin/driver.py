@@ -232,7 +232,7 @@ class Driver(Protocol[S]):
 
     component: str
     rules: RestartRules
-    way_back: Mapping[str, str]
+    undo_notes: Mapping[str, str]
     """One sentence for each action on how `reversal` undoes it, or why it does not."""
     neighbours: Sequence[Deployment]
     """The cluster's other deployments, set by `open_site`."""
@@ -376,7 +376,7 @@ class BaseDriver:
 
     component: str
     rules: RestartRules = RestartRules()
-    way_back: Mapping[str, str] = MappingProxyType({})
+    undo_notes: Mapping[str, str] = MappingProxyType({})
     neighbours: Sequence[Deployment] = ()
 
     def limit_reads(self, actions: Collection[str]) -> None:

@@ -89,14 +89,14 @@ class Collections:
 class Listener:
     """`peers` counts connections by remote address, and `half_closed` those that the peer has closed.
 
-    `untold` says why `collections` is missing.
+    `unread_reason` says why `collections` is missing.
     """
 
     peers: Mapping[str, int] = field(default_factory=dict)
     half_closed: int = 0
     pid: int | None = None
     collections: Collections | None = None
-    untold: str | None = None
+    unread_reason: str | None = None
 
 
 def read_listener(
@@ -147,7 +147,7 @@ def parse_listener(output: str, addresses: Collection[str]) -> Listener:
         half_closed=half_closed,
         pid=pid,
         collections=collections,
-        untold=None if collections else hidden_reason,
+        unread_reason=None if collections else hidden_reason,
     )
 
 

@@ -162,17 +162,17 @@ class Post:
 def test_without_ssh_a_majority_of_markers_grants_the_lease(hosts: Hosts) -> None:
     """One system may be down, and a playbook can still snapshot the others."""
 
-    def lease_of(owner: LeaseOwner, boards: Sequence[Post], systems: int) -> Lease:
+    def lease_of(owner: LeaseOwner, markers: Sequence[Post], systems: int) -> Lease:
         closed = [replace(host, ssh=Ssh(none=True)) for host in hosts.all]
         pool: Any = hosts
         hosts.away = {host.name for host in closed}
-        return Lease(pool, "prod", closed, owner, boards, systems=systems)
+        return Lease(pool, "prod", closed, owner, markers, systems=systems)
 
-    boards = [Post(), Post(), Post(away=True)]
-    ours = lease_of(ANN, boards, 3)
+    markers = [Post(), Post(), Post(away=True)]
+    ours = lease_of(ANN, markers, 3)
     ours.take()
     with pytest.raises(LeaseHeld, match="ann-1"):
-        lease_of(BOB, boards, 3).take()
+        lease_of(BOB, markers, 3).take()
     ours.drop()
     with pytest.raises(StateUnknown, match="nobody answers"):
         lease_of(ANN, [Post(), Post(away=True)], 2).take()

@@ -42,7 +42,7 @@ fragments:
   SINCE: Writes since the snapshot are lost
   MOVED: Keep the old directory until ES_STATUS is green, because it may have the last copy of a shard
   # Version 8 rearranges `path.data` before it reads the mappings.
-  NO_WAY_BACK: >-
+  NO_DOWNGRADE: >-
     If neither version starts, upgrade no other node, and keep this `path.data`. If the others have a master and
     ES_STATUS is not red, start the old version on a new, empty directory, so that it recovers its shards from them.
     Otherwise restore a snapshot. {SINCE}
@@ -148,7 +148,7 @@ fatal:
   meaning: The node's data was written by a newer version.
   advice: >-
     Install the version that it last ran. {KEEP}, and do not use `override-version`. To downgrade permanently, restore a
-    snapshot of the older version into a new cluster. {NO_WAY_BACK}.
+    snapshot of the older version into a new cluster. {NO_DOWNGRADE}.
   examples:
   - 'java.lang.IllegalStateException: cannot downgrade a node from version [7.9.0] to version [7.8.0]'
 - id: es.cannot_upgrade_node_version
@@ -643,7 +643,7 @@ fatal:
   meaning: The node cannot read the mapping of an index from an older version.
   advice: >-
     Reinstall the previous version. Delete the named index if nobody needs it. {LOST}. Otherwise copy it with `POST
-    _reindex`, and delete it when all documents have arrived. Then upgrade. {KEEP}. {NO_WAY_BACK}.
+    _reindex`, and delete it when all documents have arrived. Then upgrade. {KEEP}. {NO_DOWNGRADE}.
   source: https://github.com/opensearch-project/opensearch-migrations/issues/455
   examples:
   - 'org.opensearch.bootstrap.StartupException: java.lang.IllegalStateException: unable to upgrade the mappings for the index [[.kibana_1/am9gfVSeQ_OuTpWmFLVWFQ]]'

@@ -73,7 +73,7 @@ PRIMARIES = "primaries"
 _STRICTER = ("none", "new_primaries")
 
 
-WAY_BACK: Mapping[str, str] = {
+UNDO_NOTES: Mapping[str, str] = {
     moves.MOVE: "Shards are moved back to the nodes that had them. That copies their data again.",
     moves.SET_THRESHOLD: "The threshold of Elasticsearch's balancer is restored.",
     exclusion.DRAIN: "Drained nodes may get shards again. Elasticsearch decides which.",
@@ -85,7 +85,7 @@ class EsDriver(BaseDriver):
     """The driver of one deployment. It resolves secrets once, when it is created, and may raise ConfigError."""
 
     component = "es"
-    way_back = WAY_BACK
+    undo_notes = UNDO_NOTES
 
     def __init__(self, deployment: Deployment) -> None:
         self._deployment = deployment

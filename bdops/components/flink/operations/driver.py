@@ -38,7 +38,7 @@ UPGRADE_GAP_S = 600.0
 REGISTER_S = 60.0
 """How long the TaskManagers may take to find the leader after a change among the JobManagers."""
 
-ROLLBACK_NOTES = {
+UNDO_NOTES = {
     restart.CHECKPOINT: "A checkpoint needs no rollback.",
     TRY_JAR: "Testing a jar changes nothing.",
     STOP: "The job stays stopped. `bdops flink job start` resumes it from its savepoint.",
@@ -54,7 +54,7 @@ class FlinkDriver(BaseDriver):
     """A Flink cluster has no ID, so it is identified by its name in the inventory."""
 
     component = "flink"
-    way_back: Mapping[str, str] = MappingProxyType(ROLLBACK_NOTES)
+    undo_notes: Mapping[str, str] = MappingProxyType(UNDO_NOTES)
 
     def __init__(self, deployment: Deployment) -> None:
         self.deployment = deployment

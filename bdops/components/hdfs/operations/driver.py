@@ -148,7 +148,7 @@ class HdfsDriver(BaseDriver):
     """The driver of one nameservice in a job."""
 
     component = "hdfs"
-    way_back = UNDO_NOTES
+    undo_notes = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool) -> None:
         settings = deployment.settings

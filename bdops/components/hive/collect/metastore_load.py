@@ -93,7 +93,7 @@ def _process(pool: SshPool, metastore: Instance, timeout_s: float) -> Process:
         half_closed=listener.half_closed,
         clients=dict(Counter(listener.peers).most_common(KEPT)),
         heap=Heap(**asdict(listener.collections)) if listener.collections else None,
-        error=listener.untold,
+        error=listener.unread_reason,
     )
 
 

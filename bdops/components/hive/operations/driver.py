@@ -55,7 +55,7 @@ class HiveDriver(BaseDriver):
     """Implements `bdops.plugin.driver.Driver` for Hive."""
 
     component = "hive"
-    way_back: Mapping[str, str] = MappingProxyType(
+    undo_notes: Mapping[str, str] = MappingProxyType(
         {
             restart.DRAIN: "A HiveServer2 that has left ZooKeeper comes back only by `bdops hive restart`.",
             kill.KILL: "A killed query cannot be brought back. Check what it wrote before it is run again.",

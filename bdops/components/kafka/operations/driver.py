@@ -98,7 +98,7 @@ class KafkaDriver(BaseDriver):
     """
 
     component = "kafka"
-    way_back = UNDO_NOTES
+    undo_notes = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool | None = None) -> None:
         settings: Settings = deployment.settings

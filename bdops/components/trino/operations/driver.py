@@ -32,7 +32,7 @@ POLL_INTERVAL_S = 1.0
 
 class TrinoDriver(BaseDriver):
     component = "trino"
-    way_back: Mapping[str, str] = MappingProxyType(
+    undo_notes: Mapping[str, str] = MappingProxyType(
         {
             restart.DRAIN: "A shutdown cannot be undone. After the worker has exited, run `bdops trino start`.",
             KILL: "A killed query cannot be brought back. Check what it wrote before it is run again.",

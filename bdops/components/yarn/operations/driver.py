@@ -57,7 +57,7 @@ class YarnDriver(BaseDriver):
     """Drives one cluster during a job. YARN has no ID that survives a restart, so the cluster's name is used."""
 
     component = "yarn"
-    way_back = UNDO_NOTES
+    undo_notes = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool) -> None:
         self._rules: YarnRules = deployment.settings.restart

@@ -66,7 +66,7 @@ class ZkDriver(BaseDriver):
     """Drives one ensemble during a job. It overrides no settings, and its probe znodes are ephemeral."""
 
     component = "zk"
-    way_back = UNDO_NOTES
+    undo_notes = UNDO_NOTES
 
     def __init__(self, deployment: Deployment, pool: SshPool) -> None:
         settings: Settings = deployment.settings

@@ -25,7 +25,7 @@ from bdops.errors import UsageError
 AgeBy = Literal["name", "created", "newest", "alias"]
 NONE, NOT_KNOWN, OUTDATED = "none", "not known", "outdated"
 WITHIN = "within the limits"
-NO_SIZE = "no size is told, so --over cannot count it (closed before version 7.2, or a silent node): try --older-than"
+NO_SIZE = "its size is unknown (closed before version 7.2, or its node does not respond): use --older-than, not --over"
 NOT_AN_INDEX = (
     "List them with `bdops es indices list`. For a data stream use '.ds-NAME-*', and for an alias '*' --alias NAME."
 )
