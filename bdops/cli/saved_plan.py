@@ -14,7 +14,7 @@ from bdops.jobs.planning import refusal
 if TYPE_CHECKING:
     from bdops.cli.session import Session
 
-_STEPS = (Column("step"), Column("acts"), Column("note"))
+_STEPS = (Column("step"), Column("acts", "actions"), Column("note"))
 
 
 def show_plan(

@@ -134,7 +134,7 @@ def _tables(plan: Plan, state: JobState) -> tuple[Table, ...]:
         for entry in state.ledger.values()
     ]
     columns = (
-        Column("wave"), Column("name"), Column("acts"), Column("status"), Column("verified", wide=True),
+        Column("wave"), Column("name"), Column("acts", "actions"), Column("status"), Column("verified", wide=True),
         Column("seconds", unit="s"), Column("failure"), Column("job", wide=True),
     )  # fmt: skip
     ledger = (Column("object"), Column("key"), Column("previous"), Column("restored"))

@@ -15,7 +15,8 @@ from bdops.core.step_arguments import from_json
 from bdops.core.units import format_duration, format_list, plural
 
 _STEP_COLUMNS = (
-    Column("wave"), Column("step", wide=True), Column("name"), Column("role"), Column("acts"), Column("note"),
+    Column("wave"), Column("step", wide=True), Column("name"), Column("role"), Column("acts", "actions"),
+    Column("note"),
 )  # fmt: skip
 
 

@@ -53,7 +53,7 @@ def test_a_lone_resourcemanager_keeps_its_address_and_unlisted_nodes_are_noted()
 
 def test_flink_reports_its_taskmanagers_but_not_its_standbys() -> None:
     section, text = discover("flink", {"config": ANSWERS["jobmanager config"], "taskmanagers": ANSWERS["taskmanagers"]})
-    assert (section["roles"]["jobmanager"]["hosts"], "add them" in text) == (HERE, True)
+    assert (section["roles"]["jobmanager"]["hosts"], "Add them" in text) == (HERE, True)
     assert "127.164." in section["roles"]["taskmanager"]["hosts"]
     on_yarn = [{"key": "execution.target", "value": "yarn-session"}]
     with pytest.raises(BdopsError, match="no hosts of their own"):

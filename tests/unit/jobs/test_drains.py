@@ -51,7 +51,7 @@ class Job:
         run = run_of(self.world, replace(self.plan, accepted=accepted), journal, self.control)
         run.waiting = lambda step, what: self.waited.append(what)
         with simulated_services(self.world), pytest.MonkeyPatch.context() as patch:
-            patch.setattr(SimDriver, "act", lambda *_: Action(drain, undone=lambda step: self.takes_work))
+            patch.setattr(SimDriver, "action", lambda *_: Action(drain, undone=lambda step: self.takes_work))
             patch.setattr(SimDriver, "effects", lambda _: {"drain": NoLoss("It only waits.")})
             try:
                 return execute(run, Limits(), {})
