@@ -353,14 +353,18 @@ def query_words(
 
 
 def _poll_lagging(deployment: Deployment, servers: dict[str, Server], *, until: float) -> dict[str, Server]:
-    """Poll the zxids of servers behind the leader until they reach the leader's zxid, or until the deadline."""
+    """Poll the zxids of servers behind the leader until they reach the leader's zxid, for `_POLL_S`.
+
+    `until` is the deadline for a response. A slow response does not give a server more time to catch up.
+    """
     leader = next((s for s in servers.values() if s.mode == "leader" and s.zxid), None)
     if leader is None or leader.zxid is None:
         return {}
     goal = Zxid.of(leader.zxid)
     behind = {i.name: i for i in deployment.instances if (z := servers[i.name].zxid) and Zxid.of(z).behind(goal)}
     again: dict[str, Server] = {}
-    while behind and time.monotonic() < until:
+    last_poll = min(until, time.monotonic() + _POLL_S)
+    while behind and time.monotonic() < last_poll:
         left_s = until - time.monotonic()
         read = read_all({n: partial(_position, i, timeout_s=left_s) for n, i in behind.items()}, timeout_s=left_s)
         for name, fields in read.values.items():
@@ -368,7 +372,7 @@ def _poll_lagging(deployment: Deployment, servers: dict[str, Server], *, until: 
                 again[name] = replace(servers[name], **fields)
                 if not Zxid.of(zxid).behind(goal):
                     del behind[name]
-        time.sleep(min(_POLL_INTERVAL_S, max(0.0, until - time.monotonic())))
+        time.sleep(min(_POLL_INTERVAL_S, max(0.0, last_poll - time.monotonic())))
     return again
 
 

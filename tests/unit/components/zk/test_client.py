@@ -7,6 +7,7 @@ import socket
 import ssl
 import struct
 import time
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -271,6 +272,28 @@ class TestReading:
         assert (server.serving, server.error, server.admin_error, server.words_error) == (True, None, None, None)
         assert (server.mode, server.zxid, server.leader_id, server.znodes) == ("follower", "0x5", 3, 5)
         assert (server.myid, server.config_version) == (2, "a")
+
+    def test_a_slow_first_response_gives_a_lagging_follower_no_extra_time(self) -> None:
+        class Follower(dict):
+            polls = 0
+
+            def get(self, word, default=None):
+                if word != "srvr":
+                    return default
+                self.polls += 1
+                return SRVR.replace("0x100000005", "0x100000500") if self.polls > 8 else SRVR
+
+        def slow_leader(connection: socket.socket) -> None:
+            if connection.recv(4, socket.MSG_PEEK) == b"srvr":
+                time.sleep(1.5)
+            words({"srvr": SRVR.replace("follower", "leader").replace("0x100000005", "0x100000500")})(connection)
+
+        with serving(slow_leader) as first, serving(words(Follower())) as second:
+            leader, follower = (instance(client_port=port, admin_port=None) for port in (first, second))
+            follower = replace(follower, host=Host(name="node2", address="127.0.0.1"))
+            deployment = Deployment(cluster="t", component="zk", instances=(leader, follower), settings=Settings())
+            state = read_state(deployment, timeout_s=30)
+        assert [server.zxid for server in state.servers] == ["0x100000500", "0x100000005"]
 
     def test_four_letter_commands_replace_a_disabled_admin_server(self) -> None:
         with serving(words({"srvr": SRVR, "conf": CONF, "isro": "rw"})) as client:
