@@ -78,6 +78,8 @@ def read_state(deployment: Deployment, *, timeout_s: float, pool: SshPool | None
     servers = {i.name: read.values.get(i.name) or _unread(i, read) for i in deployment.instances}
     # A slow server needs as long for the second response as for the first.
     again_s = _POLL_S if read.late else max(_POLL_S, time.monotonic() - began)
+    if not read.late and again_s > _POLL_S:
+        servers |= _reread_leader(deployment, servers, timeout_s=min(end - time.monotonic(), again_s))
     servers |= _poll_lagging(deployment, servers, until=min(end, time.monotonic() + again_s))
     servers |= _recheck_znode_counts(deployment, servers, until=min(end, time.monotonic() + again_s))
     state = ZkState(
@@ -350,6 +352,15 @@ def query_words(
     if len(refused) > 1:
         error.message = f"the four-letter commands {', '.join(refused_words)} are not in the whitelist"
     return fields, error
+
+
+def _reread_leader(deployment: Deployment, servers: dict[str, Server], *, timeout_s: float) -> dict[str, Server]:
+    """Update the leader's zxid after a slow round of queries. Even a lagging server has reached the old one by now."""
+    leaders = [i for i in deployment.instances if servers[i.name].mode == "leader"]
+    if timeout_s <= 0 or len({server.zxid for server in servers.values()} - {None}) < 2:
+        return {}
+    read = read_all({i.name: partial(_position, i, timeout_s=timeout_s) for i in leaders}, timeout_s=timeout_s)
+    return {name: replace(servers[name], **fields) for name, fields in read.values.items() if fields}
 
 
 def _poll_lagging(deployment: Deployment, servers: dict[str, Server], *, until: float) -> dict[str, Server]:
