@@ -151,16 +151,10 @@ Unknown is never treated as healthy:
   new: sorted(chosen - chosen)
   test: tests/unit/core/test_waves.py::test_an_instance_that_the_state_does_not_know_is_unknown
 - file: bdops/checks/engine.py
-  function: _run_one
+  function: _run_check
   change: a check whose reading is missing is OK
-  old: |-
-    severity=Severity.UNKNOWN,
-                subject=subject,
-                summary=f"not known
-  new: |-
-    severity=Severity.OK,
-                subject=subject,
-                summary=f"not known
+  old: state.unread)}", severity=Severity.UNKNOWN)
+  new: state.unread)}", severity=Severity.OK)
   test: tests/unit/checks/test_engine.py::test_a_failed_query_is_unknown_with_its_reason
 - file: bdops/core/gate.py
   function: Permission
@@ -209,8 +203,8 @@ Plans and their waves:
 - file: bdops/core/waves.py
   function: plan_waves
   change: the leader goes in the same wave as the others
-  old: 'ordered = sorted(candidates, key=lambda c: c.rank)'
-  new: 'ordered = sorted(candidates, key=lambda c: c.name)'
+  old: 'ordered = sorted(candidates, key=lambda candidate: candidate.rank)'
+  new: 'ordered = sorted(candidates, key=lambda candidate: candidate.name)'
   test: tests/unit/core/test_waves.py::test_ranks_go_by_rack_and_a_refused_instance_gets_its_own_wave
 - file: bdops/core/constraints.py
   function: Constraints.add

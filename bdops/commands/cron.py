@@ -110,8 +110,6 @@ def install(
     there is something to report.
 
     Example: bdops cron install --every 5m -- check prod --record --only-changes
-
-    Example: bdops cron install --name snapshot --at 03:10 -- zk snapshot create prod/zk --yes
     """
     from bdops.core.crontab import free_name, with_block
     from bdops.transport.crontab import read_crontab

@@ -250,8 +250,8 @@ def test_the_file_of_topics_may_come_after_f_as_with_kubectl(verb: str, tmp_path
     file = str(tmp_path / "t.yaml")
     for words, code, expected in (
         (("-f", file), 3, "t.yaml:1"),
-        ((), 2, "one file"),
-        ((file, "-f", file), 2, "one file"),
+        ((), 2, "exactly one"),
+        ((file, "-f", file), 2, "exactly one"),
     ):
         done = bdops("kafka", "topics", verb, *words, home=tmp_path)
         assert (done.returncode, expected in done.stderr) == (code, True), done.stderr

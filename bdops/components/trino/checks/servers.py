@@ -81,8 +81,8 @@ def _member_finding(member: Member, severity: Severity) -> Finding:
 def check_coordinator(state: TrinoState, limits: Limits) -> Verdict:
     coordinators = [member for member in members(state) if member.coordinator]
     if not coordinators:
-        advice = [Advice("trino.coordinator.not_in_inventory")]
-        return Verdict("the inventory has no coordinator", severity=Severity.UNKNOWN, advice=advice)
+        missing = Advice("trino.coordinator.not_in_inventory")
+        return Verdict("the inventory has no coordinator", severity=Severity.UNKNOWN, advice=[missing])
     leader = coordinator(coordinators)
     failing = [member for member in coordinators if member.status is not ServerStatus.ACTIVE]
     role_findings, role_advice = _role_problems(state, coordinators)
