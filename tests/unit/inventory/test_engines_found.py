@@ -56,7 +56,7 @@ def test_flink_reports_its_taskmanagers_but_not_its_standbys() -> None:
     assert (section["roles"]["jobmanager"]["hosts"], "Add them" in text) == (HERE, True)
     assert "127.164." in section["roles"]["taskmanager"]["hosts"]
     on_yarn = [{"key": "execution.target", "value": "yarn-session"}]
-    with pytest.raises(BdopsError, match="no hosts of their own"):
+    with pytest.raises(BdopsError, match="yarn-session"):
         discover("flink", {"config": on_yarn, "taskmanagers": ANSWERS["taskmanagers"]})
 
 
