@@ -5,7 +5,7 @@ fragments:
   AFTER_A_SWAP: >-
     A routine load stays with the old table, so note its `Progress`, stop it, and recreate it from the next offsets
   ALL_PARTITIONS: List every partition. Such a job does not read those that the topic gets later
-  ANEW: >-
+  REJOIN_FE: >-
     If the other FEs have a master, stop this FE, drop it, move its `meta_dir` away, add it again in its role, and start
     it with `--helper MASTER:9010`
   LARGE_IMAGE: >-
@@ -286,7 +286,7 @@ fatal:
   - cluster id is not equal with helper
   - token is not equal with helper node
   meaning: The FE's metadata is that of another cluster.
-  advice: Its first start may have been without `--helper`, so that it made a cluster of its own. {ANEW}.
+  advice: Its first start may have been without `--helper`, so that it made a cluster of its own. {REJOIN_FE}.
   advice_without_quorum: '{COPY_FIRST}. Find out which FE has your tables before you continue.'
   source: https://github.com/apache/doris/issues/25141
   examples:
@@ -310,7 +310,7 @@ fatal:
 - id: doris.role_file_version_must_both_exist
   contains: [role file and version file must both exist]
   meaning: The FE's metadata lacks one of the files ROLE and VERSION.
-  advice: Look into `meta_dir/image`, and whether that disk was full. {ANEW}.
+  advice: Inspect `meta_dir/image`, and check whether that disk was full. {REJOIN_FE}.
   advice_without_quorum: '{COPY_FIRST}. Take the missing file from a copy of this FE, or start the other followers.'
   examples:
   - 'IOException: role file and version file must both exist or both not exist.'
@@ -319,11 +319,11 @@ fatal:
   meaning: The FE has another role than the cluster lists.
   advice: >-
     Compare `meta_dir/image/ROLE` with `SHOW FRONTENDS`. A follower becomes an observer, or back, only with new
-    metadata. {ANEW}.
+    metadata. {REJOIN_FE}.
 - id: doris.fail_get_journal_cursor_exit
   contains: [fail to get journal cursor. will exit]
   meaning: The FE's image is older than the first entry that its journal still has.
-  advice: A restart does not help, it needs new metadata. {ANEW}.
+  advice: A restart does not help. The FE needs new metadata. {REJOIN_FE}.
   advice_without_quorum: >-
     {COPY_FIRST}. Compare the numbers of `meta_dir/image/image.N` on all FEs, observers too: the journal is cut once the
     master has written a newer image. Put the newest image into that directory of the others, and start them. If there
@@ -341,7 +341,7 @@ fatal:
   meaning: The journal's group has an older member at this FE's address.
   advice: >-
     Look for the member that the line names in `SHOW FRONTENDS`. If it is another FE, this one has taken its address.
-    {ADDRESS}. Otherwise, it is left from an earlier start or drop of this FE. {ANEW}. In newer releases the ADD removes
+    {ADDRESS}. Otherwise, it is left from an earlier start or drop of this FE. {REJOIN_FE}. In newer releases the ADD removes
     the older member. If the error comes again, add it with another `edit_log_port`.
   advice_without_quorum: '{COPY_FIRST}. Give each FE the address that it had, and start them all.'
   source: https://github.com/apache/doris/issues/4949
@@ -380,7 +380,7 @@ fatal:
   meaning: The FE's journal is too far behind the master's, or has changes that it cannot roll back.
   advice: >-
     Start it once more, it may fetch the journal automatically. If it exited with an empty `meta_dir`, do not add it
-    again. Otherwise, if it ends again, it needs new metadata. {ANEW}. With an empty `meta_dir` it is a bug in old
+    again. Otherwise, if it exits again, it needs new metadata. {REJOIN_FE}. With an empty `meta_dir` it is a bug in old
     releases such as 0.13, where a join has ended the master too. Copy the `meta_dir` of every FE, and upgrade. Where
     that cannot wait, a copy of the master's metadata has helped, with all loads stopped and without
     `metadata_failure_recovery`: try that on a test cluster first.
@@ -406,7 +406,7 @@ fatal:
 - id: doris.rep_rollback
   contains: [rep.RollbackException, HARD_RECOVERY]
   meaning: The FE rolled back changes that no majority had, and must start again.
-  advice: Start it once more. That is usual for a former master. If it ends so again, it needs new metadata. {ANEW}.
+  advice: Start it once more. That is usual for a former master. If it exits with this error again, it needs new metadata. {REJOIN_FE}.
   source: https://github.com/apache/doris/issues/17475
   examples:
   - 'com.sleepycat.je.rep.RollbackException: (JE 18.1.11) Node fe1 must rollback 1 total commits HARD_RECOVERY'
@@ -416,7 +416,7 @@ fatal:
   advice: >-
     Take `metadata_failure_recovery` out of its fe.conf or its command, and start it. It is for one follower alone: take
     it out of all FEs. If a follower was started with it, all other FEs must join that one again. {COPY_FIRST}, and
-    check that this master has all your tables. {ANEW}.
+    check that this master has all your tables. {REJOIN_FE}.
   source: https://github.com/apache/doris/issues/5905
   examples:
   - ERROR Current node is not in the electable_nodes list. will exit
@@ -431,7 +431,7 @@ fatal:
 - id: doris.log_checksum
   contains: [LOG_CHECKSUM, LOG_FILE_NOT_FOUND, LOG_INTEGRITY, je.log.ChecksumException, .jdb (No such file]
   meaning: The FE's journal is damaged on its disk.
-  advice: Look at `dmesg -T`, and ask whether files in `meta_dir/bdb` were removed. It needs new metadata. {ANEW}.
+  advice: Read `dmesg -T`, and check whether files in `meta_dir/bdb` were removed. It needs new metadata. {REJOIN_FE}.
   advice_without_quorum: >-
     {COPY_FIRST}. Start the other followers. Without one, take a copy of `meta_dir` or an observer's, and follow Doris's
     manual on `metadata_failure_recovery`. Try it cut off from the BEs, and check that it has all your tables: they
@@ -458,7 +458,7 @@ fatal:
 - id: doris.recovery_tracker_should_overlap_follow_disk
   contains: [recoveryTracker should overlap or follow on disk last VLSN]
   meaning: The FE's journal has a gap, by a fault of BDB JE.
-  advice: A restart does not help, it needs new metadata. {ANEW}.
+  advice: A restart does not help. The FE needs new metadata. {REJOIN_FE}.
   advice_without_quorum: >-
     {COPY_FIRST}. Start the other followers. Only where none can start, follow Doris's manual on
     `metadata_failure_recovery`, with the FE that has the newest metadata. Try it cut off from the BEs first: they
@@ -601,7 +601,7 @@ fatal:
   meaning: The FE cannot load the image of its metadata.
   advice: >-
     {COPY_FIRST}. If it was just upgraded, or rolled back to an older release, run the release that wrote the image.
-    Otherwise, the file may be cut off, as by a full disk: compare it with that of the other FEs. {ANEW}. If it is the
+    Otherwise, the file may be cut off, as by a full disk: compare it with that of the other FEs. {REJOIN_FE}. If it is the
     only FE, do not empty `meta_dir`. Try an earlier copy of it cut off from the BEs: they delete the tablets that it
     does not know.
   examples:
@@ -1027,7 +1027,7 @@ fatal:
   meaning: BDB JE, which keeps the FE's journal, has failed.
   advice: >-
     Its last `Caused by` shows why, and `meta_dir/bdb/je.info.0` has more. Look at that disk and at fe.gc.log, and start
-    it once more. If it ends so again, it needs new metadata. {ANEW}.
+    it once more. If it exits with this error again, it needs new metadata. {REJOIN_FE}.
   advice_without_quorum: >-
     {COPY_FIRST}. Start the other followers. `metadata_failure_recovery` is the last resort: it loses the changes that
     this FE lacks.
@@ -4554,7 +4554,7 @@ maintenance:
   meaning: The FE has passed over an entry of its journal, as what it changes is not there.
   advice: >-
     That may follow a drop, and the FE continues. If it answers otherwise than the master for that table, it needs new
-    metadata. Run `bdops doris can-stop` first: the master may need its vote. {ANEW}.
+    metadata. Run `bdops doris can-stop` first: the master may need its vote. {REJOIN_FE}.
   examples:
   - "2024-09-11 20:04:00,001 WARN (replayer|105) [INCONSISTENT META] replay failed\norg.apache.doris.common.MetaNotFoundException: unknown table\n\tat org.apache.doris.persist.EditLog.loadJournal(EditLog.java:717)"
 - id: doris.begin_loading_tablet_meta
