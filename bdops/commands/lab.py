@@ -112,6 +112,32 @@ def load(
 
 
 @app.command(at_once=True)
+def install(
+    ctx: typer.Context,
+    host: Annotated[str, typer.Argument(metavar="HOST", help="The host, such as node2.")],
+    release: Annotated[str, typer.Argument(metavar="COMPONENT=VERSION", help="The version, such as kafka=4.3.")],
+    name: Name = None,
+) -> None:
+    """Install another version of a system on one host.
+
+    Like a package upgrade, it restarts nothing. Each server gets the version at its next start.
+    The lab's hosts have the `bdops` command, so this works as the `--run` command of an upgrade.
+
+    Example: bdops lab install node2 kafka=4.3
+    """
+    from dataclasses import asdict
+
+    from bdops.core.report import Report
+    from bdops.lab import store
+    from bdops.lab.install import install as install_release
+
+    session = get_session(ctx)
+    done = install_release(name or store.default_name(), host, release, say=session.say)
+    summary = f"{done.component} {done.version} is installed on {done.host}, and runs from the next start"
+    session.show(Report(summary=summary, facts=asdict(done)))
+
+
+@app.command(at_once=True)
 def fault(
     ctx: typer.Context,
     fault_name: Annotated[str | None, typer.Argument(metavar="[FAULT]", help="The fault. See --list.")] = None,

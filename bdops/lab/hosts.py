@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import os
 import pwd
+import shlex
 import shutil
 import subprocess
+import sys
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -13,7 +15,10 @@ from pathlib import Path
 from bdops.errors import ConfigError, OperationFailed
 from bdops.lab.network import SSH_PORT
 from bdops.lab.processes import MARKER
-from bdops.storage.directories import private_folder
+from bdops.storage.atomic import atomic_replace
+from bdops.storage.directories import cache_dir, private_folder, state_dir
+
+SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,6 +85,7 @@ def prepare_hosts(lab_folder: Path, hosts: Sequence[LabHost]) -> None:
     ssh = private_folder(lab_folder / "ssh")
     _make_key(client_key(lab_folder), "bdops-lab")
     (ssh / "authorized_keys").write_text(client_key(lab_folder).with_suffix(".pub").read_text())
+    _write_launcher(lab_folder)
     lines = []
     for host in hosts:
         for folder in (host.folder, host.folder / "sshd", host.programs_folder, host.logs):
@@ -92,6 +98,15 @@ def prepare_hosts(lab_folder: Path, hosts: Sequence[LabHost]) -> None:
     if os.getuid() == 0:
         # As root, sshd needs its privilege separation directory, which the system's service creates at boot.
         Path("/run/sshd").mkdir(mode=0o755, exist_ok=True)
+
+
+def _write_launcher(lab_folder: Path) -> None:
+    """Write the `bdops` command of the lab's hosts. It finds the same labs, jars and Java as this process."""
+    kept = {key: os.environ[key] for key in ("PATH", "JAVA_HOME", "PYTHONPATH", "LD_LIBRARY_PATH") if key in os.environ}
+    environment = {**kept, "BDOPS_STATE_DIR": state_dir(), "BDOPS_CACHE_DIR": cache_dir()}
+    argv = ["env", *(f"{key}={value}" for key, value in environment.items()), sys.executable, "-m", "bdops"]
+    with atomic_replace(private_folder(lab_folder / "bin") / "bdops", 0o700) as file:
+        file.write(f'#!/bin/sh\nexec {shlex.join(argv)} "$@"\n'.encode())
 
 
 def sshd_config(lab_folder: Path, host: LabHost, host_key: Path) -> str:
@@ -113,7 +128,7 @@ def sshd_config(lab_folder: Path, host: LabHost, host_key: Path) -> str:
             "MaxSessions 200",
             "PrintMotd no",
             # At SHLVL 0 under sshd, bash would read the user's ~/.bashrc for every command.
-            f"SetEnv {MARKER}={lab_folder} SHLVL=1",
+            f"SetEnv {MARKER}={lab_folder} SHLVL=1 PATH={lab_folder / 'bin'}:{SYSTEM_PATH}",
             "Subsystem sftp internal-sftp",
             "",
         ]

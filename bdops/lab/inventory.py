@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import os
-import sys
-from pathlib import Path
 from typing import Any
 
 from bdops.lab import recipes
 from bdops.lab.hosts import client_key, known_hosts, user
 from bdops.lab.lab import Lab
 from bdops.lab.network import SSH_PORT
+from bdops.lab.supervision import supervisorctl
 
 HEADER = "# Written by `bdops lab up`; every `up` writes it again.\n"
 
@@ -36,7 +35,7 @@ def inventory(lab: Lab) -> dict[str, Any]:
                 "service": {
                     "manager": "supervisord",
                     "config": str(lab.folder / "{host}" / "supervisord.conf"),
-                    "supervisorctl": str(Path(sys.executable).parent / "supervisorctl"),
+                    "supervisorctl": str(supervisorctl()),
                     "unit": "{process}",
                 },
                 # This machine's disk usage is irrelevant to the lab. A volume that a fault fills exceeds these limits.

@@ -41,6 +41,7 @@ class Lab(LabLayout):
         self.secure = record.secure
         self.kerberos = record.kerberos
         self._releases = record.releases
+        self._installed = record.installed
         self.say: ProgressCallback = say or (lambda line: None)
         self._record_lock = threading.Lock()
         self._abandoned = threading.Event()
@@ -60,22 +61,26 @@ class Lab(LabLayout):
 
     # Jars and Java
 
-    def release(self, component: str) -> Release:
-        """Return the version of a component that this lab runs."""
-        return select_release(component, load_recipe(component).releases, self._releases.get(component))
+    def release(self, component: str, host: str | None = None) -> Release:
+        """Return the version of a component that a host has installed.
 
-    def jar_directory(self, component: str) -> Path:
+        Without a host, this is the version that the lab was created with, which determines the configuration.
+        """
+        name = self._installed.get(component, {}).get(host or "") or self._releases.get(component)
+        return select_release(component, load_recipe(component).releases, name)
+
+    def jar_directory(self, component: str, host: str | None = None) -> Path:
         """Return the cache directory with the component's artifacts and their dependencies. Fetch them if necessary."""
-        return jars.resolve(component, self.release(component).artifacts, cache=self.cache, say=self.say)
+        return jars.resolve(component, self.release(component, host).artifacts, cache=self.cache, say=self.say)
 
-    def class_path(self, component: str) -> str:
-        return jars.class_path(self.jar_directory(component))
+    def class_path(self, component: str, host: str | None = None) -> str:
+        return jars.class_path(self.jar_directory(component, host))
 
-    def artifact(self, component: str, artifact: str) -> Path:
+    def artifact(self, component: str, artifact: str, host: str | None = None) -> Path:
         """Return the file of one of the release's artifacts, by artifact ID."""
-        for coordinate in map(jars.Coordinate.parse, self.release(component).artifacts):
+        for coordinate in map(jars.Coordinate.parse, self.release(component, host).artifacts):
             if coordinate.artifact == artifact:
-                return self.jar_directory(component) / coordinate.file_name
+                return self.jar_directory(component, host) / coordinate.file_name
         raise KeyError(f"{component} has no artifact {artifact}")
 
     def java(

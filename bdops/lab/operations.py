@@ -194,8 +194,7 @@ class _HostPrograms:
     def add(self, name: str, programs: Sequence[Program]) -> None:
         with self.lock:
             for host in self.lab.hosts:
-                sections = [supervision.program_config(host, p) for p in programs if p.host == host.name]
-                (host.programs_folder / f"{name}.conf").write_text("\n".join(sections) + "\n")
+                supervision.write_programs(host, name, programs)
                 if supervision.supervisord_process(host) is None:
                     host.supervisor_config.write_text(supervision.supervisor_config(self.lab.folder, host))
                     supervision.start_supervisord(self.lab.folder, host)

@@ -55,7 +55,9 @@ class Recipe:
     releases: the available versions. The first is the default.
     ports: every port that a host's servers listen on, by host name; checked to be free before anything starts.
     prepare: write configuration files and format new storage. It must keep the data of an earlier run.
-    programs: all server processes.
+    install: write a host's files that depend on `lab.release(name, host)`, for `lab install`. It must leave the
+        configuration and the data alone. None means that the lab cannot change the version.
+    programs: all server processes, each with its host's release.
     start: start the programs in the right order and return when the service's own API reports it ready.
     inventory: this component's section of the lab's inventory (`clusters.<lab>.components.<name>`).
     load: write real data; sizes scale with `factor` (1: enough for the demo, within seconds).
@@ -73,6 +75,7 @@ class Recipe:
     optional: bool = False
     releases: Sequence[Release] = (Release(),)
     prepare: Callable[[Lab, ProgressCallback], None] = lambda lab, say: None
+    install: Callable[[Lab, str], None] | None = None
     programs: Callable[[Lab], Sequence[Program]]
     start: Callable[[Lab, ProgressCallback], None]
     inventory: Callable[[Lab], Mapping[str, Any]]

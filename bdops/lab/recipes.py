@@ -58,8 +58,9 @@ def resolve_releases(words: Iterable[str], existing: Mapping[str, str] | None = 
         current, requested = (existing or {}).get(component), named.get(component)
         if current is not None and requested not in (None, current):
             raise UsageError(
-                f"the lab has {component} {current}, and keeps it until it is destroyed",
-                hint=f"start another lab beside it: bdops lab up {component}={requested} --name NAME",
+                f"the lab has {component} {current}, and keeps it at every `lab up`",
+                hint=f"upgrade a host with `bdops lab install HOST {component}={requested}`, "
+                f"or start another lab: bdops lab up {component}={requested} --name NAME",
             )
         selected = release(component, current or requested)
         for required in selected.requires:

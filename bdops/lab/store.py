@@ -6,6 +6,7 @@ It is written before anything starts, so a killed `lab up` can be repeated or un
 from __future__ import annotations
 
 import json
+import os
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -13,11 +14,13 @@ from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 
 from bdops.errors import ConfigError, OperationFailed, UsageError
-from bdops.lab.processes import from_pid_file
+from bdops.lab.processes import MARKER, from_pid_file
 from bdops.storage import directories
 from bdops.storage.atomic import atomic_replace
 
 FORMAT = 1
+FORMAT_WITH_INSTALLED = 2
+"""A version of bdops that knows only format 1 would start the lab's first releases on upgraded data."""
 HOST_RACKS = {"node1": "r1", "node2": "r1", "node3": "r2", "node4": "r2"}
 LOCK_WAIT_S = 600
 
@@ -37,7 +40,8 @@ class LabRecord:
     """The contents of lab.json.
 
     `network` is the L in the host addresses 127.L.N.1. `up` means that the lab should be running. `secure` (TLS and
-    logins), `kerberos` (a KDC) and `releases` (by component) stay fixed once they are set.
+    logins), `kerberos` (a KDC) and `releases` (by component) stay fixed once they are set. `installed` has the releases
+    of `lab install`, by component and host.
     """
 
     name: str
@@ -49,6 +53,7 @@ class LabRecord:
     secure: bool = False
     releases: Mapping[str, str] = field(default_factory=dict)
     kerberos: bool = False
+    installed: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
 
 def lab_folder(name: str) -> Path:
@@ -69,7 +74,7 @@ def read(name: str) -> LabRecord | None:
     except (OSError, ValueError) as e:
         raise ConfigError(f"{file} cannot be read: {e}", hint=f"remove the lab's folder: {file.parent}") from e
     try:
-        if data["format"] != FORMAT:
+        if data["format"] not in (FORMAT, FORMAT_WITH_INSTALLED):
             raise ConfigError(f"{file} was written by another version of bdops", where=str(file))
         return LabRecord(
             name=data["name"],
@@ -81,6 +86,7 @@ def read(name: str) -> LabRecord | None:
             secure=data.get("secure", False),
             releases=data.get("releases", {}),
             kerberos=data.get("kerberos", False),
+            installed=data.get("installed", {}),
         )
     except (KeyError, TypeError) as e:
         raise ConfigError(f"{file} is not a lab's record: {e}", hint=f"remove the lab's folder: {file.parent}") from e
@@ -89,8 +95,9 @@ def read(name: str) -> LabRecord | None:
 def write(record: LabRecord) -> None:
     """Replace the record atomically."""
     folder = directories.private_folder(lab_folder(record.name))
+    version = FORMAT_WITH_INSTALLED if record.installed else FORMAT
     with atomic_replace(folder / "lab.json") as file:
-        file.write(json.dumps({"format": FORMAT, **asdict(record)}, indent=2).encode() + b"\n")
+        file.write(json.dumps({"format": version, **asdict(record)}, indent=2).encode() + b"\n")
 
 
 def change(name: str, **changes: object) -> LabRecord:
@@ -103,6 +110,13 @@ def change(name: str, **changes: object) -> LabRecord:
     return changed
 
 
+def record_installation(name: str, component: str, host: str, release: str) -> LabRecord:
+    """Record the release that a host has of a component, and return the record. The caller holds `locked`."""
+    record = read(name)
+    installed = record.installed if record else {}
+    return change(name, installed={**installed, component: {**installed.get(component, {}), host: release}})
+
+
 def names() -> list[str]:
     """Return all labs in the state directory, running or not."""
     folder = directories.labs_dir()
@@ -112,7 +126,10 @@ def names() -> list[str]:
 
 
 def default_name() -> str:
-    """Return the only running lab, or else the only existing lab, or else `lab`."""
+    """Return the lab on whose host this process runs, or the only running lab, or the only existing lab, or `lab`."""
+    own = Path(os.environ.get(MARKER, ""))
+    if own.parent == directories.labs_dir():
+        return own.name
     for candidates in ([lab.name for lab in running_labs()], names()):
         if len(candidates) == 1:
             return candidates[0]

@@ -10,8 +10,8 @@ import socket
 import subprocess
 import sys
 import xmlrpc.client
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +19,7 @@ from bdops.errors import OperationFailed, Unreachable
 from bdops.lab.hosts import LabHost, find_sshd
 from bdops.lab.model import Program
 from bdops.lab.processes import MARKER, Process, from_pid_file
+from bdops.storage.atomic import atomic_replace
 
 CALL_TIMEOUT_S = 20.0
 # Fault codes of supervisor.xmlrpc.Faults
@@ -98,6 +99,37 @@ def program_config(host: LabHost, program: Program, *, autostart: bool = False) 
         f"directory={_value(host.folder)}",
     ]
     return "\n".join(lines)
+
+
+def write_programs(host: LabHost, component: str, programs: Sequence[Program]) -> None:
+    """Write the definitions and start scripts of the component's programs that run on this host.
+
+    supervisord cannot change the command of a running program. So it runs a script, which every start reads again.
+    """
+    sections = []
+    for program in (program for program in programs if program.host == host.name):
+        script = host.programs_folder / f"{program.name}.sh"
+        once = shlex.quote(str(_arguments_file(host, program.name)))
+        with atomic_replace(script) as file:
+            more = f"more=; if [ -e {once} ]; then more=$(cat {once}); rm {once}; fi"
+            file.write(f"{more}\nexec {shlex.join(program.argv)} $more\n".encode())
+        sections.append(program_config(host, replace(program, argv=["/bin/sh", str(script)])))
+    (host.programs_folder / f"{component}.conf").write_text("\n".join(sections) + "\n")
+
+
+def supervisorctl() -> Path:
+    return Path(sys.executable).parent / "supervisorctl"
+
+
+def start_with_arguments(host: LabHost, name: str, arguments: str) -> list[str]:
+    """Return a command that starts a program with more arguments, separated by spaces, for this start only."""
+    start = [str(supervisorctl()), "-c", str(host.supervisor_config), "start", name]
+    script = 'echo "$1" >"$2" && shift 2 && exec "$@"'
+    return ["/bin/sh", "-c", script, "sh", arguments, str(_arguments_file(host, name)), *start]
+
+
+def _arguments_file(host: LabHost, name: str) -> Path:
+    return host.programs_folder / f"{name}.once"
 
 
 def _value(value: object) -> str:

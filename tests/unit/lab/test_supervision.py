@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import shlex
+import subprocess
 import time
 from pathlib import Path
 
@@ -11,7 +12,7 @@ import pytest
 
 from bdops.lab.hosts import LabHost
 from bdops.lab.model import Program
-from bdops.lab.supervision import program_config, supervisor_config
+from bdops.lab.supervision import program_config, start_with_arguments, supervisor_config, supervisorctl, write_programs
 from bdops.lab.supervisord import Poller
 
 
@@ -61,3 +62,15 @@ def test_supervisord_rests_when_a_program_has_closed_its_input() -> None:
         assert time.monotonic() - began >= 0.19
     finally:
         os.close(writing)
+
+
+def test_a_start_script_keeps_its_words_and_takes_more_arguments_once(tmp_path: Path) -> None:
+    lab_host = host(tmp_path)
+    lab_host.programs_folder.mkdir(parents=True)
+    program = Program(name="server", host="node1", instance="", argv=["printf", "%s|", "it's $HOME"])
+    write_programs(lab_host, "x", [program])
+    run = ["sh", str(lab_host.programs_folder / "server.sh")]
+    with_more = start_with_arguments(lab_host, "server", "-rollingUpgrade started")
+    with_more[with_more.index(str(supervisorctl())) :] = run
+    assert subprocess.check_output(with_more, text=True) == "it's $HOME|-rollingUpgrade|started|"
+    assert subprocess.check_output(run, text=True) == "it's $HOME|"

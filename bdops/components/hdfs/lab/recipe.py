@@ -8,6 +8,7 @@ from bdops.components.hdfs.lab.releases import RELEASES
 from bdops.components.hdfs.lab.servers import (
     DATANODES,
     PORTS,
+    install,
     inventory,
     prepare,
     programs,
@@ -24,6 +25,7 @@ RECIPE = Recipe(
     ports={host: tuple(p for role in roles_of(host) for p in PORTS[role]) for host in DATANODES},
     releases=RELEASES,
     prepare=prepare,
+    install=install,
     programs=programs,
     start=start,
     inventory=inventory,

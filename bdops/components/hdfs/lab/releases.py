@@ -64,5 +64,5 @@ RELEASES = (
 )
 
 
-def release_of(lab: Lab) -> HdfsRelease:
-    return cast(HdfsRelease, lab.release("hdfs"))
+def release_of(lab: Lab, host: str | None = None) -> HdfsRelease:
+    return cast(HdfsRelease, lab.release("hdfs", host))

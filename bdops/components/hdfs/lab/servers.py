@@ -112,7 +112,7 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
             if not file.exists() or file.read_text() != text:
                 file.write_text(text)
         exclude_file(lab, hadoop_node.name).touch()
-        _write_program(lab, hadoop_node.name)
+        install(lab, hadoop_node.name)
     _classes(lab, say)
 
 
@@ -131,7 +131,8 @@ def program_file(lab: Lab, host: str) -> Path:
     return node(lab, host).folder / "hadoop"
 
 
-def _write_program(lab: Lab, host: str) -> None:
+def install(lab: Lab, host: str) -> None:
+    """Write a host's `hadoop` script, for the version that it has installed."""
     java = shlex.join(argv(lab, host, heap_mb=64, main="MAIN")).replace(" MAIN", ' "$main"')
     file = program_file(lab, host)
     login = ""
@@ -176,13 +177,13 @@ def argv(lab: Lab, host: str, *, heap_mb: int, main: str, args: Sequence[str] = 
     hadoop_node = node(lab, host)
     return lab.java(
         heap_mb=heap_mb,
-        class_path=f"{hadoop_node.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs')}",
+        class_path=f"{hadoop_node.conf_dir}:{lab.folder / 'hdfs-classes'}:{lab.class_path('hdfs', host)}",
         main=main,
         args=args,
         options=[
             f"-Dbdops.address={hadoop_node.address}",
             f"-Dhadoop.log.dir={hadoop_node.folder / 'tmp'}",
-            *release_of(lab).options,
+            *release_of(lab, host).options,
             *(kdc.java_options(lab, host) if lab.kerberos else ()),
         ],
     )

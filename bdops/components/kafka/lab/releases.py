@@ -60,5 +60,5 @@ RELEASES = (
 )
 
 
-def release_of(lab: Lab) -> KafkaRelease:
-    return cast(KafkaRelease, lab.release("kafka"))
+def release_of(lab: Lab, host: str | None = None) -> KafkaRelease:
+    return cast(KafkaRelease, lab.release("kafka", host))

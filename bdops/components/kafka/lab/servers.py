@@ -59,6 +59,7 @@ log4j.logger.kafka.server=INFO
 log4j.logger.kafka.log=WARN
 """
 
+LOG4J_OPTIONS = {1: "-Dlog4j.configuration=file:", 2: "-Dlog4j2.configurationFile="}
 
 OPEN = {"super.users": "User:ANONYMOUS", "allow.everyone.if.no.acl.found": "true"}
 """Anonymous clients may do everything, and so may everyone on resources without ACLs."""
@@ -81,7 +82,7 @@ def data_dirs(lab: Lab, host: str) -> tuple[Path, Path]:
 
 
 def log4j_file(lab: Lab, host: str) -> Path:
-    return lab.folder_of("kafka", host) / f"log4j{release_of(lab).log4j}.properties"
+    return lab.folder_of("kafka", host) / f"log4j{release_of(lab, host).log4j}.properties"
 
 
 def metadata_dir(lab: Lab, host: str) -> Path:
@@ -197,7 +198,7 @@ def format_argv(lab: Lab, host: str) -> list[str]:
     args = [
         "format", "--cluster-id", ids["cluster"], "--config", str(config_file(lab, host)), "--ignore-formatted", *quorum
     ]  # fmt: skip
-    return lab.java(heap_mb=64, class_path=lab.class_path("kafka"), main="kafka.tools.StorageTool", args=args)
+    return lab.java(heap_mb=64, class_path=lab.class_path("kafka", host), main="kafka.tools.StorageTool", args=args)
 
 
 def prepare(lab: Lab, say: ProgressCallback) -> None:
@@ -205,7 +206,7 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
     for host in HOSTS:
         config_file(lab, host).touch(mode=0o600)
         config_file(lab, host).write_text(server_properties(lab, host))
-        log4j_file(lab, host).write_text(LOG4J if release_of(lab).log4j == 2 else LOG4J_1)
+        install(lab, host)
     if release_of(lab).by_zookeeper:
         return
     new = [h for h in HOSTS if not all((d / "meta.properties").exists() for d in _formatted_dirs(lab, h))]
@@ -218,13 +219,16 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
                 del done
 
 
+def install(lab: Lab, host: str) -> None:
+    """Write the logging configuration, whose format depends on the host's version."""
+    log4j_file(lab, host).write_text(LOG4J if release_of(lab, host).log4j == 2 else LOG4J_1)
+
+
 def _formatted_dirs(lab: Lab, host: str) -> tuple[Path, ...]:
     return (metadata_dir(lab, host), *data_dirs(lab, host))
 
 
 def programs(lab: Lab) -> Sequence[Program]:
-    class_path = lab.class_path("kafka")
-    logging = "log4j2.configurationFile=" if release_of(lab).log4j == 2 else "log4j.configuration=file:"
     return [
         Program(
             name=PROGRAM,
@@ -232,11 +236,11 @@ def programs(lab: Lab) -> Sequence[Program]:
             instance=f"kafka/{host}",
             argv=lab.java_server(
                 heap_mb=HEAP_MB,
-                class_path=class_path,
+                class_path=lab.class_path("kafka", host),
                 main="kafka.Kafka",
                 args=[str(config_file(lab, host))],
                 options=[
-                    f"-D{logging}{log4j_file(lab, host)}",
+                    f"{LOG4J_OPTIONS[release_of(lab, host).log4j]}{log4j_file(lab, host)}",
                     *(kdc.java_options(lab, host) if lab.kerberos else ()),
                 ],
             ),

@@ -26,6 +26,7 @@ RECIPE = Recipe(
     ports=dict.fromkeys(HOSTS, (CLIENT_PORT, PEER_PORT, ELECTION_PORT, ADMIN_PORT)),
     releases=RELEASES,
     prepare=prepare,
+    install=lambda lab, host: None,  # Only the class path depends on the version.
     programs=programs,
     start=start,
     inventory=inventory,

@@ -195,7 +195,6 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
 
 
 def programs(lab: Lab) -> Sequence[Program]:
-    class_path = lab.class_path("zk")
     digest = super_digest(security.password(lab, SUPER))
     return [
         Program(
@@ -204,7 +203,7 @@ def programs(lab: Lab) -> Sequence[Program]:
             instance=f"zk/{host}",
             argv=lab.java_server(
                 heap_mb=HEAP_MB,
-                class_path=class_path,
+                class_path=lab.class_path("zk", host),
                 main="org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 args=[str(config_file(lab, host))],
                 options=[
