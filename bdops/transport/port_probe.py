@@ -6,10 +6,12 @@ import socket
 import ssl
 import time
 from contextlib import suppress
+from dataclasses import replace
 from functools import cache
 
+from bdops.checks.expiry import ListenerCertificate
 from bdops.core.model import Tls
-from bdops.errors import ConfigError
+from bdops.errors import ConfigError, Unreachable
 from bdops.plugin.endpoints import HTTP_PROBE, Certificate, Signature
 from bdops.transport.http_errors import PLAIN_TEXT, NoConnection, no_connection
 from bdops.transport.tls import tls_context
@@ -57,6 +59,29 @@ def shown_certificate(address: str, port: int, tls: Tls | None, *, timeout_s: fl
             _handshake(address, port, _unverified_context(), until), trusted=False, problem=problem
         )
     return Certificate(trusted=False, problem=problem)
+
+
+def listener_certificate(
+    instance: str, listener: str, address: str, port: int, tls: Tls | None, *, timeout_s: float
+) -> ListenerCertificate:
+    """Return the certificate of a TLS listener, even if it is expired or untrusted. Only a handshake is sent.
+
+    `tls` supplies the client certificate for a listener that requires one. Raises Unreachable or ConfigError.
+    """
+    from cryptography import x509
+
+    context = tls_context(replace(tls, verify=False)) if tls and tls.cert else _unverified_context()
+    try:
+        shown = x509.load_der_x509_certificate(_handshake(address, port, context, time.monotonic() + timeout_s))
+    except (OSError, ValueError) as e:
+        raise Unreachable(f"the TLS handshake failed: {e}", where=f"{address}:{port}") from None
+    return ListenerCertificate(
+        instance=instance,
+        listener=listener,
+        expires_at=shown.not_valid_after_utc,
+        valid_from=shown.not_valid_before_utc,
+        serial=f"{shown.serial_number:X}",
+    )
 
 
 def answer_to(ask: bytes, address: str, port: int, *, tls: bool, timeout_s: float) -> bytes:

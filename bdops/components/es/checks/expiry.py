@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.expiry import DAY_S, DAYS_LEFT, ListenerCertificate, expiry_verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.es.state import EsState
-from bdops.core.units import format_duration, format_list, plural
-
-DAY_S = 86400
-_DAYS_LEFT = Threshold("days_left", "", 14, 3, bad="below")
+from bdops.core.units import format_duration
 
 
 def check_license(state: EsState, limits: Limits) -> Verdict | None:
@@ -33,26 +31,18 @@ def check_license(state: EsState, limits: Limits) -> Verdict | None:
 
 def check_certificates(state: EsState, limits: Limits) -> Verdict | None:
     assert state.servers is not None
-    certificates = [(server, certificate) for server in state.servers for certificate in server.certificates or ()]
-    if not certificates:
-        return None
-    findings = []
-    for server, certificate in certificates:
-        left_s = (certificate.expires_at - state.taken_at).total_seconds()
-        if (severity := limits["days_left"].severity(left_s / DAY_S)) is not Severity.OK:
-            when = f"expires in {format_duration(left_s)}," if left_s > 0 else "expired"
-            detail = f"{when} on {certificate.expires_at:%Y-%m-%d}"
-            findings.append(Finding(f"{server.name}:{certificate.path}", severity, detail, (server.instance,)))
-    first = min(certificate.expires_at for _, certificate in certificates)
-    metrics = (limits["days_left"].metric(round((first - state.taken_at).total_seconds() / DAY_S, 1)),)
-    if not findings:
-        return Verdict(
-            f"the first of {plural(len(certificates), 'certificate')} expires on {first:%Y-%m-%d}", (), metrics
-        )
-    return Verdict(format_list((f"certificate {f.object} {f.detail}" for f in findings), 3), tuple(findings), metrics)
+    names = {server.instance: server.name for server in state.servers}
+    certificates = [
+        ListenerCertificate(instance=server.instance, listener=certificate.path, expires_at=certificate.expires_at)
+        for server in state.servers
+        for certificate in server.certificates or ()
+    ]
+    return expiry_verdict(
+        certificates, state.taken_at, limits["days_left"], name=lambda c: f"{names[c.instance]}:{c.listener}"
+    )
 
 
 CHECKS: tuple[Check[EsState], ...] = (
-    Check("ES_LICENSE", check_license, needs=("license",), thresholds=(_DAYS_LEFT,)),
-    Check("ES_CERTIFICATES", check_certificates, needs=("servers",), thresholds=(_DAYS_LEFT,)),
+    Check("ES_LICENSE", check_license, needs=("license",), thresholds=(DAYS_LEFT,)),
+    Check("ES_CERTIFICATES", check_certificates, needs=("servers",), thresholds=(DAYS_LEFT,)),
 )

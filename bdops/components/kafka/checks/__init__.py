@@ -5,6 +5,7 @@ from __future__ import annotations
 from bdops.components.kafka.checks import (
     addresses,
     balance,
+    certificates,
     configuration,
     disks,
     groups,
@@ -23,6 +24,7 @@ _MODULES = (
     servers,
     quorum,
     versions,
+    certificates,
     addresses,
     partitions,
     reassignments,

@@ -1,11 +1,11 @@
-"""Check for unfinished upgrades and expiring certificates."""
+"""Check for unfinished upgrades."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
 from bdops.checks.advice import Advice
-from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict
+from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.kafka.checks.common import format_count_of_total
 from bdops.components.kafka.checks.lagging_replicas import diagnose_protocol_mismatch
 from bdops.components.kafka.facts.cluster import (
@@ -19,11 +19,7 @@ from bdops.components.kafka.facts.servers import KafkaView, ServerStatus
 from bdops.components.kafka.facts.upgrades import protocol_mismatch, split_by_kraft
 from bdops.components.kafka.facts.versions import PROTOCOL, protocol_version, release_key, release_of_level
 from bdops.components.kafka.state import KafkaState, Server
-from bdops.core.units import format_duration, plural
-
-_DAY_S = 86400
-_RENEWAL_SHARE = 0.25
-"""Automatic renewal happens when a third of a certificate's lifetime remains, so a quarter means that it failed."""
+from bdops.core.units import plural
 
 
 def _release(server: Server) -> str | None:
@@ -115,37 +111,6 @@ def _diagnose_metadata_version(state: KafkaState, release: str) -> Advice:
     return Advice("kafka.upgrade.metadata_not_raised", option=option, version=protocol_version(release))
 
 
-def _check_certificates(state: KafkaState, limits: Limits) -> Verdict | None:
-    limit = limits["left"]
-    findings, remaining = [], []
-    for s in state.servers or ():
-        if s.certificate_until is None:
-            continue
-        remaining_s = (s.certificate_until - state.taken_at).total_seconds()
-        remaining.append(remaining_s)
-        lifetime_s = (s.certificate_until - s.certificate_from).total_seconds() if s.certificate_from else 0
-        severity = limit.severity(remaining_s)
-        if severity is not Severity.OK and (not lifetime_s or remaining_s < lifetime_s * _RENEWAL_SHARE):
-            when = f"expires in {format_duration(remaining_s)}" if remaining_s > 0 else "expired"
-            findings.append(
-                Finding(s.name, severity, f"the certificate {when} on {s.certificate_until:%Y-%m-%d}", (s.name,))
-            )
-    if not remaining:
-        return None
-    summary = (
-        f"{format_count_of_total(len(findings), len(remaining), 'certificate')} due for renewal"
-        if findings
-        else f"the certificates are valid for {format_duration(min(remaining))}"
-    )
-    return Verdict(summary, tuple(findings), (limit.metric(round(min(remaining)), "certificate_left"),))
-
-
 CHECKS: tuple[Check[KafkaState], ...] = (
     Check("KAFKA_UPGRADE_UNFINISHED", _check_upgrade, needs=("servers",), uses=("broker_configs", "topics", "brokers")),
-    Check(
-        "KAFKA_CERTIFICATE",
-        _check_certificates,
-        needs=("servers",),
-        thresholds=(Threshold("left", "s", 14 * _DAY_S, 3 * _DAY_S, bad="below"),),
-    ),
 )
