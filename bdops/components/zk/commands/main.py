@@ -9,6 +9,7 @@ import typer
 from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
+from bdops.cli.upgrade import add_upgrade
 from bdops.components.zk.commands import maintenance, snapshots
 
 SERVERS = frozenset({"servers"})
@@ -16,6 +17,7 @@ SERVERS = frozenset({"servers"})
 app = component_app("zk")
 snapshots.register(app)
 maintenance.register(app)
+add_upgrade(app, "zk", "3.9")
 
 
 @app.command(reads=True)

@@ -17,6 +17,7 @@ from bdops.components.zk.facts import ensemble
 from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.operations import members, purge, restart
 from bdops.components.zk.operations.losses import ZkLosses
+from bdops.components.zk.operations.upgrade import ZkUpgrader
 from bdops.components.zk.settings import Settings, ZkRestartRules
 from bdops.components.zk.state import ServerFiles, ZkState
 from bdops.core.gate import GateFacts, Reason
@@ -43,6 +44,7 @@ from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.note_markers import NoteJobMarker
 from bdops.transport.ssh.pool import SshPool
+from bdops.upgrades.actions import UPGRADE_EFFECTS, UPGRADE_UNDO_NOTES, upgrade_actions
 
 if TYPE_CHECKING:
     from bdops.components.zk.operations.reconfigure import Reconfigurer
@@ -59,6 +61,7 @@ LOGIN_TIMEOUT_S = 10.0
 UNDO_NOTES: Mapping[str, str] = {
     members.RECONFIGURE: "The ensemble gets its old members back.",
     purge.PURGE: "Deleted snapshots and logs cannot be brought back.",
+    **UPGRADE_UNDO_NOTES,
 }
 
 
@@ -152,10 +155,14 @@ class ZkDriver(BaseDriver):
             purge.PURGE: lambda: Action(purge.Purger(self._pool, self._instances[step.name]).perform),
             **{name: partial(self._rebuild_action, step, name) for name in restart.REBUILD_ACTS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
+            **upgrade_actions(self.upgrader),
         }
 
     def effects(self) -> Mapping[str, Effect]:
-        return ZkLosses(self._deployment, self._pool).effects()
+        return {**ZkLosses(self._deployment, self._pool).effects(), **UPGRADE_EFFECTS}
+
+    def upgrader(self) -> ZkUpgrader:
+        return ZkUpgrader(self, self.open_repository)
 
     def _snapshot_action(self, step: Step, name: str) -> Action:
         return self.open_repository(step_arguments(step, SnapshotArgs).destination).action(step, name)

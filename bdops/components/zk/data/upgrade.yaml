@@ -1,0 +1,28 @@
+# The format is described in bdops/upgrades/catalog.py. The conditions are in operations/upgrade.py.
+releases: ["3.4", "3.5", "3.6", "3.7", "3.8", "3.9"]
+
+paths:
+  - old: ["3.5", "3.9"]
+    new: ["3.5", "3.9"]
+    rollback: always
+    source: ZooKeeper release notes 3.6.0 to 3.9.0
+  - old: ["3.4.6", "3.4"]
+    new: ["3.4", "3.6"]
+    rollback: always
+    source: ZooKeeper Dynamic Reconfiguration, "Upgrading to 3.5.0"; ZooKeeper Upgrade FAQ
+
+rules:
+  ZK_UPGRADE_SNAPSHOT_TRUST_EMPTY:
+    old_below: "3.5"
+    new_from: "3.5"
+    severity: warning
+    summary: ZooKeeper 3.5 does not start on a transaction log without a snapshot file, which 3.4 may leave
+    advice: Set snapshot.trust.empty=true in zoo.cfg for the upgrade (3.5.6 or later), and remove it afterwards.
+    source: ZOOKEEPER-3056
+  ZK_UPGRADE_FOUR_LETTER_WORDS:
+    old_below: "3.5.3"
+    new_from: "3.5.3"
+    severity: warning
+    summary: from 3.5.3 a server answers only the four-letter command srvr, unless zoo.cfg lists others
+    advice: Set 4lw.commands.whitelist=srvr,mntr,conf,ruok,isro in zoo.cfg, and add those that your monitoring uses.
+    source: ZOOKEEPER-2693
