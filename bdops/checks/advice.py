@@ -15,7 +15,7 @@ from typing import Any
 from bdops.core import shell
 from bdops.core.units import format_duration, format_list, format_size, plural
 
-SHARED_PREFIXES = ("check", "backup")
+SHARED_PREFIXES = ("check", "settings", "backup")
 
 
 @dataclass(frozen=True, slots=True)

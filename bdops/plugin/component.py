@@ -19,6 +19,7 @@ from bdops.plugin.discovery import Discoverer
 from bdops.plugin.driver import AccessFile, Driver
 from bdops.plugin.endpoints import Endpoints
 from bdops.plugin.listing import Listing
+from bdops.plugin.server_settings import SettingsSupport
 
 StateT = TypeVar("StateT", bound=State)
 StateT_co = TypeVar("StateT_co", bound=State, covariant=True)
@@ -126,6 +127,8 @@ class Component(Generic[StateT]):
 
     Never includes secrets or raises.
     """
+    server_settings: SettingsSupport | None = None
+    """How to read the servers' running settings and their files."""
 
 
 @dataclass(frozen=True, slots=True)

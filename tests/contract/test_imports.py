@@ -15,9 +15,9 @@ from tests.support.imports import MODULES, SOURCE, Import, parse_imports, source
 TESTS = Path(__file__).parents[1]
 
 LAYERS = (
-    "__main__", "commands", "components", "cli", "upgrades", "snapshots", "playbooks", "lab", "jobs", "collect",
-    "inventory", "transport", "render", "plugin", "history", "diagnosis", "logs", "checks", "placement", "user_files",
-    "storage", "registry", "core", "errors", "__init__",
+    "__main__", "commands", "components", "cli", "upgrades", "snapshots", "server_settings", "playbooks", "lab",
+    "jobs", "collect", "inventory", "transport", "render", "plugin", "history", "diagnosis", "logs", "checks",
+    "placement", "user_files", "storage", "registry", "core", "errors", "__init__",
 )  # fmt: skip
 """A module may import from its own layer and from later ones. `registry` imports upward only by name or lazily."""
 

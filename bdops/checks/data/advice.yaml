@@ -45,3 +45,29 @@ backup.not_tested:
 
 backup.unreadable:
   text: "Check that {directory} is mounted and readable on this machine."
+
+settings.differ:
+  text: Give all servers of a role the same value, or mute the findings that are intended.
+  command: [bdops, "{component}", settings, --differing, -c, "{cluster}"]
+
+settings.restart_pending:
+  text: Restart the servers whose file has changed, or restore the file if the change is a mistake.
+  command: [bdops, "{component}", restart, "{cluster}/{component}", --only, stale]
+
+settings.hidden:
+  text: No restart applies a value that a dynamic one hides. Remove the dynamic value, or change it too.
+  command: [bdops, "{component}", settings, --pending, -c, "{cluster}"]
+
+settings.has_hidden:
+  text: "Dynamic values hide the values in {file} of {keys:list}."
+  command: [bdops, "{component}", settings, --pending, -c, "{cluster}"]
+
+settings.unverified:
+  text: "{file} changed after the start of {servers:list}, and has secrets or keys that the server does not report."
+  command: [bdops, "{component}", settings, -c, "{cluster}"]
+
+settings.invalid_file:
+  text: "Repair {file} before the next restart. The server may not start with it."
+
+settings.unreadable_file:
+  text: "Let the SSH user read {file}, or set `sudo: true` for the service in the inventory."
