@@ -152,7 +152,7 @@ def _maintain(
     from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
     from bdops.components.host.operations.other_services import check_other_services
-    from bdops.components.host.operations.risks import require_no_secret
+    from bdops.core.command_risks import require_no_secret
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import maintenance
     from bdops.registry import READ_ONLY

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from bdops.components.host.operations import reboot
 from bdops.core import shell
+from bdops.core.command_risks import requests_reboot
 from bdops.core.loss import Effect, NoLoss
 from bdops.core.model import Cluster, Host
 from bdops.core.plan import Step, Target
@@ -49,7 +50,7 @@ class HostDriver(StatelessDriver):
             name=f"{self.cluster_name}/{host}",
             acts=("run",),
             role="host",
-            note=shell.command("", *argv) + (", then wait for the reboot" if reboot.requests_reboot(argv) else ""),
+            note=shell.command("", *argv) + (", then wait for the reboot" if requests_reboot(argv) else ""),
             args=as_json(Command(host=host, argv=tuple(argv), boot_id=reboot.boot_id(self._pool, self._hosts[host]))),
         )
 
@@ -92,7 +93,7 @@ class HostDriver(StatelessDriver):
 
     def _reboots(self, host: Host, command: Command, boot_id: str, context: ActionContext) -> bool:
         return (
-            reboot.requests_reboot(command.argv)
+            requests_reboot(command.argv)
             or reboot.is_going_down(self._pool, host)
             or reboot.boot_id(self._pool, host) != boot_id
             or reboot.script_reboots(self._pool, host, command.argv, boot_id, context)

@@ -7,6 +7,7 @@ import time
 from collections.abc import Sequence
 
 from bdops.components.host.operations.risks import NOT_REBOOTED
+from bdops.core.command_risks import REBOOT
 from bdops.core.model import Host
 from bdops.core.units import format_duration
 from bdops.errors import OperationFailed, Unreachable
@@ -19,9 +20,6 @@ SCRIPT_REBOOT_S = 120.0
 POLL_S = 2.0
 READ_TIMEOUT_S = 20.0
 
-_REBOOT = re.compile(
-    r"(?<!no-)(?<!no)reboot(?!-required)(?![\w.-]*/)|(?<![\w.-])(shutdown|poweroff|halt|kexec|(tel)?init 6)(?![\w./-])"
-)
 _BOOT_ID = ("cat", "/proc/sys/kernel/random/boot_id")
 _SHUTDOWN_PENDING = """
 [ -e /run/systemd/shutdown/scheduled ] || [ "$(systemctl is-system-running 2>/dev/null)" = stopping ] ||
@@ -35,11 +33,6 @@ for word; do
   elif [ -f "$word" ]; then echo reboot; fi
 done 2>/dev/null | grep -E 'reboot|shutdown|poweroff|halt|kexec|init 6'
 """
-
-
-def requests_reboot(argv: Sequence[str]) -> bool:
-    """Return whether the command line names a reboot, also inside the script of `sh -c`."""
-    return _REBOOT.search(" ".join(argv)) is not None
 
 
 def boot_id(pool: SshPool, host: Host) -> str:
@@ -60,7 +53,7 @@ def script_reboots(pool: SshPool, host: Host, argv: Sequence[str], old_boot_id: 
     deadline = time.monotonic() + SCRIPT_REBOOT_S
     try:
         lines = pool.run(host, ("sh", "-c", _PRINT_SCRIPTS, "sh", *argv, *words), timeout_s=READ_TIMEOUT_S).stdout
-        while _REBOOT.search(lines) and time.monotonic() < deadline:
+        while REBOOT.search(lines) and time.monotonic() < deadline:
             context.waiting(f"a reboot of {host.name}, which the script may have requested")
             context.pause_if_due()
             context.wait(POLL_S)

@@ -9,7 +9,8 @@ import pytest
 
 from bdops.components.host.operations import reboot
 from bdops.components.host.operations.driver import HostDriver
-from bdops.components.host.operations.risks import NOT_REBOOTED, require_no_secret
+from bdops.components.host.operations.risks import NOT_REBOOTED
+from bdops.core.command_risks import requests_reboot, require_no_secret
 from bdops.core.loss import SECRET_IN_PLAN
 from bdops.core.model import Cluster
 from bdops.errors import ExitCode, Refused
@@ -107,7 +108,7 @@ def test_the_job_pauses_without_a_reboot_and_a_resume_does_not_repeat_the_comman
     ],
 )
 def test_which_command_lines_name_a_reboot(line, reboots):
-    assert reboot.requests_reboot(line.split()) is reboots
+    assert requests_reboot(line.split()) is reboots
 
 
 def test_a_command_with_a_password_is_not_written_to_a_plan():
