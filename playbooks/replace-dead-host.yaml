@@ -10,8 +10,8 @@ help: |
   JournalNode need their data (bootstrapStandby, or a copy of another JournalNode's directory), Kafka's log directories
   must be formatted, and ZooKeeper needs its myid.
   A broker is not started while a partition has no leader, because it could become the leader and truncate the other replicas.
-  A KRaft controller with an empty disk has no vote. The playbook fails until you restore it with kafka-metadata-quorum.sh
-  (remove-controller, then add-controller). Then resume the job.
+  Format a KRaft controller of a dynamic quorum with --no-initial-controllers. The playbook moves its vote to the new
+  directory, and fails unless all voters vote.
 parameters:
   host: {help: The host's name.}
   prepare: {help: "An optional shell command to run on the new machine before anything starts.", default: ""}
@@ -66,6 +66,12 @@ steps:
     do: kafka start
     with: {selector: "{{ item.name }}"}
     plan_late: the new machine must be ready first
+  - name: move the vote to the new directory
+    for_each: {instances: "{{ host }}"}
+    when: item.component == 'kafka' and 'controller' in item.roles
+    do: kafka voters replace
+    with: {voter: "{{ item.name }}", if_dynamic: true}
+    plan_late: the controller must be running first
   - name: start
     for_each: {instances: "{{ host }}"}
     when: item.component == 'es'

@@ -51,6 +51,7 @@ ARGUMENTS = {
     "kafka reset-offsets": "{group} --to latest", "kafka delete-offsets": "{group}",
     "kafka leaders elect-stale": "orders-0", "kafka leaders elect-empty": "orders-0", "kafka leaders move-away": "4",
     "kafka topics diff": "{folder}/topics.yaml", "kafka topics apply": "{folder}/topics.yaml",
+    "kafka voters add": "node1", "kafka voters remove": "3", "kafka voters replace": "node3",
     "kafka transactions abort": "orders-0",
     "es drain": "node3", "es undrain": "node3", "es why": "{index}", "es repository clean-up": "{repository}",
     "es repository register": "second --setting location=second", "es reroute cancel": "{index} 0",

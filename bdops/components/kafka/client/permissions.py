@@ -12,6 +12,7 @@ _CODES = {"Alter": 7, "AlterConfigs": 11}
 """The codes of org.apache.kafka.common.acl.AclOperation."""
 _NEEDS = {
     **dict.fromkeys(("restart", "stop", "start", "leaders elect", "leaders balance"), ("Alter",)),
+    **dict.fromkeys(("voters add", "voters remove", "voters replace"), ("Alter",)),
     **dict.fromkeys(("rebalance", "drain", "add", "disks", "set-replication", "decommission"), tuple(_CODES)),
 }
 """The operations that each command needs on the Cluster resource."""

@@ -272,8 +272,8 @@ def describe_log_dirs(
     return tuple(sorted(log_dirs, key=lambda d: d.path))
 
 
-def describe_quorum(connection: Connection, deadline: float) -> MetadataQuorum | None:
-    """Return the metadata quorum, or None from a controller that is not active.
+def fetch_quorum(connection: Connection, deadline: float) -> Any | None:
+    """Return the raw DescribeQuorum response, or None from a controller that is not active.
 
     A broker forwards the request to the active controller, and blocks if there is none.
     """
@@ -288,22 +288,31 @@ def describe_quorum(connection: Connection, deadline: float) -> MetadataQuorum |
     if quorum.error_code == _NOT_LEADER_OR_FOLLOWER:
         return None
     raise_for(quorum.error_code, quorum.error_message, "describe quorum", needs=DESCRIBE_CLUSTER)
+    return response
+
+
+def parse_voter(replica: Any, leader: Any | None) -> Voter:
+    """Convert a raw replica of the metadata log, with its lag behind the leader's."""
+    lag = lag_ms = None
+    if leader is not None and replica.log_end_offset >= 0:
+        lag = max(0, leader.log_end_offset - replica.log_end_offset)
+    if leader is not None and replica.last_caught_up_timestamp > 0:
+        lag_ms = max(0, leader.last_caught_up_timestamp - replica.last_caught_up_timestamp)
+    return Voter(id=replica.replica_id, lag=lag, lag_ms=lag_ms)
+
+
+def describe_quorum(connection: Connection, deadline: float) -> MetadataQuorum | None:
+    """Return the metadata quorum, or None from a controller that is not active. See `fetch_quorum`."""
+    if (response := fetch_quorum(connection, deadline)) is None:
+        return None
+    quorum = response.topics[0].partitions[0]
     leader = next((v for v in quorum.current_voters if v.replica_id == quorum.leader_id), None)
-
-    def voter(replica: Any) -> Voter:
-        lag = lag_ms = None
-        if leader is not None and replica.log_end_offset >= 0:
-            lag = max(0, leader.log_end_offset - replica.log_end_offset)
-        if leader is not None and replica.last_caught_up_timestamp > 0:
-            lag_ms = max(0, leader.last_caught_up_timestamp - replica.last_caught_up_timestamp)
-        return Voter(id=replica.replica_id, lag=lag, lag_ms=lag_ms)
-
     return MetadataQuorum(
         leader_id=quorum.leader_id if quorum.leader_id >= 0 else None,
         epoch=quorum.leader_epoch,
         high_watermark=quorum.high_watermark,
-        voters=tuple(sorted(map(voter, quorum.current_voters), key=lambda v: v.id)),
-        observers=tuple(sorted(map(voter, quorum.observers), key=lambda v: v.id)),
+        voters=tuple(sorted((parse_voter(v, leader) for v in quorum.current_voters), key=lambda v: v.id)),
+        observers=tuple(sorted((parse_voter(v, leader) for v in quorum.observers), key=lambda v: v.id)),
     )
 
 

@@ -21,6 +21,7 @@ from bdops.components.kafka.commands import (
     snapshots,
     topics,
     transactions,
+    voters,
 )
 from bdops.components.kafka.commands.topics import TopicOption, UnderReplicated
 
@@ -40,6 +41,9 @@ OPERATIONS = {
     "disks": "changes",
     "leaders balance": "changes",
     "leaders elect": "changes",
+    "voters add": "changes",
+    "voters remove": "changes",
+    "voters replace": "changes",
     "reset-offsets": "changes",
     "delete-offsets": "changes",
     "groups": "reads",
@@ -60,6 +64,7 @@ elections.register(leaders_app)
 snapshots.register(app)
 app.add_typer(topics.app, name="topics")
 app.add_typer(transactions.app, name="transactions")
+app.add_typer(voters.app, name="voters")
 
 
 @app.command(reads=True)

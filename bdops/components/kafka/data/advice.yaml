@@ -75,12 +75,14 @@ kafka.quorum.election_fails:
 kafka.quorum.flapping:
   text: Search the controllers' logs for long GC pauses, a slow metadata disk, network errors or expired ZooKeeper sessions. Restart none meanwhile.
 kafka.quorum.disk_replaced:
-  text: "Restore the vote of controller {controller}. Run `kafka-metadata-quorum.sh remove-controller` with its old directory ID, then `add-controller`."
+  text: "Move the vote of controller {controller} to its new metadata directory."
+  command: [bdops, kafka, voters, replace, "{controller}"]
   source: KIP-853
 kafka.quorum.voter_behind:
   text: "The quorum still has a majority. Bring controller {controllers:list} back, and restart no other controller until then."
 kafka.quorum.not_a_voter:
-  text: "Add controller {controller} as a voter with `kafka-metadata-quorum.sh add-controller`, or to controller.quorum.voters on every server if that is set."
+  text: "Add controller {controller} as a voter. In a static quorum, add it to controller.quorum.voters on every server instead."
+  command: [bdops, kafka, voters, add, "{controller}"]
 
 kafka.upgrade.split_cluster:
   text: "If {servers:list} did not start just now, start it again with zookeeper.connect and without process.roles. Then repeat the migration."

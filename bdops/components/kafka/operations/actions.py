@@ -1,4 +1,4 @@
-"""The actions on groups, topics, transactions and offline partitions, each with its gate."""
+"""The actions on groups, topics, transactions, voters and offline partitions, each with its gate."""
 
 from __future__ import annotations
 
@@ -14,6 +14,8 @@ from bdops.components.kafka.operations.topics.plan import ACTIONS, CHANGE, CREAT
 from bdops.components.kafka.operations.topics.plan import DELETE as DELETE_TOPIC
 from bdops.components.kafka.operations.transactions import abort
 from bdops.components.kafka.operations.transactions.plan import ABORT
+from bdops.components.kafka.operations.voters import change as voters
+from bdops.components.kafka.operations.voters.plan import ADD_VOTER, REMOVE_VOTER
 from bdops.core.gate import Reason
 from bdops.core.model import Deployment
 from bdops.core.plan import Step
@@ -40,6 +42,7 @@ OPERATIONS: Mapping[str, Operation] = {
     ABORT: Operation(abort.abort, abort.obstacles),
     **dict.fromkeys(ACTIONS, Operation(apply.apply, apply.obstacles)),
     **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), Operation(elect.elect, elect.obstacles, elect.describe_remains)),
+    **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), Operation(voters.perform, voters.obstacles)),
 }
 """The operations by action name, which is the last action of a step."""
 
@@ -50,6 +53,7 @@ UNDO_NOTES: Mapping[str, str] = {
     DELETE_TOPIC: "A deleted topic and its records cannot be restored.",
     ABORT: "An aborted transaction cannot be restored.",
     **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), "The records that the new leader lacks are permanently lost."),
+    **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), "The previous voters are restored, if their directories are in sync."),
 }
 
 

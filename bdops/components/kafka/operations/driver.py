@@ -39,6 +39,7 @@ from bdops.components.kafka.operations.reassign.targets import (
 )
 from bdops.components.kafka.operations.stale_throttles import BROKER, parse_entity, remaining_throttles, stale_throttles
 from bdops.components.kafka.operations.topics.apply import plan_undo as undo_settings
+from bdops.components.kafka.operations.voters.change import plan_undo as undo_voters
 from bdops.components.kafka.settings import KafkaRestartRules, Settings
 from bdops.components.kafka.snapshots.repository import KafkaRepository
 from bdops.components.kafka.state import KafkaState
@@ -304,6 +305,7 @@ class KafkaDriver(BaseDriver):
         undo_targets = (
             undo_moves(state, steps) + undo_offsets(self._deployment, steps) + undo_settings(self._deployment, steps)
         )
+        undo_targets += undo_voters(self._deployment, steps)
         if any(dirs.MOVE_DIRS in step.acts for step in steps):
             undo_targets += dirs.undo_dir_moves(self._reassigner.read(dirs.DIR_FIELDS), steps)
         return undo_targets

@@ -19,6 +19,7 @@ from bdops.components.kafka.operations.topics import losses as topic_losses
 from bdops.components.kafka.operations.topics import plan as topics
 from bdops.components.kafka.operations.transactions.find import Search
 from bdops.components.kafka.operations.transactions.plan import ABORT, Abort
+from bdops.components.kafka.operations.voters.plan import ADD_VOTER, REMOVE_VOTER
 from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.components.kafka.snapshots.losses import restore_losses
 from bdops.components.kafka.state import split_partition
@@ -48,6 +49,7 @@ def effects(deployment: Deployment) -> Mapping[str, Effect]:
         execute.MOVE: Destroys("replicas, if the replication factor is lowered", dropped_replicas),
         dirs.MOVE_DIRS: NoLoss("the broker deletes a log only after its copy has caught up"),
         UNREGISTER: NoLoss("the broker holds no replica, and registers again when it starts"),
+        **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), NoLoss("every controller keeps its metadata log")),
         offsets.RESET: Destroys("committed offsets", partial(offset_losses.reset_losses, deployment)),
         offsets.DELETE: Destroys("committed offsets", partial(offset_losses.deletion_losses, deployment)),
         ABORT: Destroys("the records of a transaction", partial(_aborted_transaction, deployment)),

@@ -35,3 +35,19 @@ class StreamsGroupDescribeRequest(ApiMessage, load_json=__name__):  # type: igno
 
 class StreamsGroupDescribeResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
     """The response to StreamsGroupDescribeRequest."""
+
+
+class AddRaftVoterRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """Adds a voter to a dynamic quorum (KIP-853; API key 80)."""
+
+
+class AddRaftVoterResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """The response to AddRaftVoterRequest."""
+
+
+class RemoveRaftVoterRequest(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """Removes a voter from a dynamic quorum (KIP-853; API key 81)."""
+
+
+class RemoveRaftVoterResponse(ApiMessage, load_json=__name__):  # type: ignore[call-arg]
+    """The response to RemoveRaftVoterRequest."""

@@ -1,0 +1,1 @@
+"""`bdops kafka voters`: add, remove and replace the voters of a dynamic KRaft quorum."""
