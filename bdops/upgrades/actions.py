@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 from bdops.core.loss import Effect, NoLoss
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
-from bdops.core.timeouts import collection_timeout
 from bdops.errors import BdopsError, ExitCode, Refused
 from bdops.plugin.driver import DONE, Action, ActionContext, ActionTable, Progress, pending
 from bdops.upgrades.versions import matches
@@ -23,12 +22,15 @@ PREFLIGHT = "upgrade-preflight"
 """Evaluate the preflight again, because the plan may have been saved days ago."""
 VERIFY_VERSION = "verify-version"
 """Require the restarted server to report the new version."""
+VERIFY_OLD_VERSION = "verify-old-version"
+"""Require the server to report its old version after a rollback."""
 
-READ_TIMEOUT_S = 30.0
 REPORT_WITHIN_S = 30.0
 """How long a healthy server may take to report any version."""
 
-UPGRADE_EFFECTS: Mapping[str, Effect] = dict.fromkeys((PREFLIGHT, VERIFY_VERSION), NoLoss("it only reads"))
+UPGRADE_EFFECTS: Mapping[str, Effect] = dict.fromkeys(
+    (PREFLIGHT, VERIFY_VERSION, VERIFY_OLD_VERSION), NoLoss("it only reads")
+)
 UPGRADE_UNDO_NOTES: Mapping[str, str] = {PREFLIGHT: "The preflight changes nothing."}
 
 
@@ -60,7 +62,8 @@ def upgrade_actions(upgrader: Callable[[], Upgrader[Any]]) -> ActionTable:
     """Return the entries for `Driver.actions`, given the driver's method `upgrader`."""
     return {
         PREFLIGHT: lambda: Action(partial(_repeat_preflight, upgrader())),
-        VERIFY_VERSION: lambda: Action(partial(_require_version, upgrader()), partial(_has_version, upgrader())),
+        VERIFY_VERSION: lambda: _VersionProof(upgrader(), is_rollback=False).action(),
+        VERIFY_OLD_VERSION: lambda: _VersionProof(upgrader(), is_rollback=True).action(),
     }
 
 
@@ -77,13 +80,16 @@ def require_rollback(upgrader: Upgrader[Any], state: Any, steps: Sequence[Step])
         if why := args.no_rollback or (old and upgrader.rollback_obstacle(state, old)):
             raise Refused(
                 f"the upgrade to {args.upgrade_to} cannot be rolled back, so no server was stopped: {why}",
-                hint="Finish the upgrade, or rebuild the cluster from a snapshot. See `bdops docs upgrades`.",
+                hint=_manual_hint(upgrader.manual_rollback(state)),
                 code="UPGRADE_NO_ROLLBACK",
             )
 
 
-def _read(upgrader: Upgrader[Any]) -> Any:
-    return upgrader.driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
+def _manual_hint(steps: Sequence[str]) -> str:
+    if not steps:
+        return "Finish the upgrade, or rebuild the cluster from a snapshot. See `bdops docs upgrades`."
+    numbered = (f"{number}. {step}" for number, step in enumerate(steps, 1))
+    return "\n".join(("Finish the upgrade, or roll it back by hand:", *numbered))
 
 
 def _repeat_preflight(upgrader: Upgrader[Any], step: Step, context: ActionContext) -> None:
@@ -91,29 +97,42 @@ def _repeat_preflight(upgrader: Upgrader[Any], step: Step, context: ActionContex
     from bdops.upgrades.upgrader import Upgrade
 
     args = step_arguments(step, PreflightArgs)
-    state = _read(upgrader)
+    state = upgrader.read()
     versions = upgrader.versions(state)
     upgrade = Upgrade(to=args.upgrade_to, versions={name: versions.get(name) for name in args.servers})
     results = preflight(upgrader, state, upgrade)
     require_passed(results, upgrader.catalog(state), [r.code for r in results if context.accepts(r.code)])
 
 
-def _has_version(upgrader: Upgrader[Any], state: Any, step: Step, baseline: Mapping[str, Any]) -> Progress:
-    wanted = step_arguments(step, UpgradeArgs).upgrade_to
-    return DONE if matches(upgrader.versions(state).get(step.instance or ""), wanted) else pending(f"version {wanted}")
+@dataclass(frozen=True, slots=True)
+class _VersionProof:
+    upgrader: Upgrader[Any]
+    is_rollback: bool
 
+    def action(self) -> Action:
+        return Action(self._require, self._progress)
 
-def _require_version(upgrader: Upgrader[Any], step: Step, context: ActionContext) -> None:
-    wanted = step_arguments(step, UpgradeArgs).upgrade_to
-    deadline = time.monotonic() + min(REPORT_WITHIN_S, context.timeout_s)
-    while (version := upgrader.versions(_read(upgrader)).get(step.instance or "")) is None:
-        if time.monotonic() >= deadline:
-            break
-        context.waiting("the server to report its version")
-        context.wait(upgrader.driver.rules.interval_s)
-    if not matches(version, wanted):
-        raise NotInstalled(
-            f"{step.name} was restarted after the command, and reports {version or 'no version'} instead of {wanted}",
-            where=step.name,
-            hint="To correct --run, abort this job and run the upgrade again. Or install and restart the server.",
-        )
+    def _wanted(self, step: Step) -> str:
+        args = step_arguments(step, UpgradeArgs)
+        return str(args.upgrade_from) if self.is_rollback else args.upgrade_to
+
+    def _reported(self, state: Any, step: Step) -> str | None:
+        return self.upgrader.versions(state).get(step.instance or "")
+
+    def _progress(self, state: Any, step: Step, baseline: Mapping[str, Any]) -> Progress:
+        wanted = self._wanted(step)
+        return DONE if matches(self._reported(state, step), wanted) else pending(f"version {wanted}")
+
+    def _require(self, step: Step, context: ActionContext) -> None:
+        deadline = time.monotonic() + min(REPORT_WITHIN_S, context.timeout_s)
+        while (version := self._reported(self.upgrader.read(), step)) is None and time.monotonic() < deadline:
+            context.waiting("the server to report its version")
+            context.wait(self.upgrader.driver.rules.interval_s)
+        if not matches(version, wanted := self._wanted(step)):
+            option = "--undo" if self.is_rollback else "--run"
+            raise NotInstalled(
+                f"{step.name} reports {version or 'no version'} after the command of {option}, instead of {wanted}",
+                where=step.name,
+                hint=f"If {option} is wrong, end this job with `bdops jobs abort`. Otherwise install {wanted} on the "
+                "host and restart the server.",
+            )

@@ -35,7 +35,7 @@ class Rule:
     """A preflight rule. `summary` states the problem, and `advice` is one action.
 
     The rule applies if some server is older than `old_below`, and the target is at least `new_from`. A critical rule
-    refuses the upgrade, unless it is `acceptable` and accepted. A notice has no condition, and is always shown.
+    refuses the upgrade, unless it is `acceptable` and accepted. A notice without a condition is always shown.
     """
 
     __pydantic_config__ = {"extra": "forbid"}  # noqa: RUF012 - read by pydantic from the class

@@ -15,7 +15,7 @@ from bdops.core.units import format_list, plural
 from bdops.errors import Refused
 from bdops.snapshots.planning import RequestInfo
 from bdops.snapshots.record import CREATE
-from bdops.upgrades.actions import PREFLIGHT, VERIFY_VERSION, PreflightArgs, UpgradeArgs
+from bdops.upgrades.actions import PREFLIGHT, VERIFY_OLD_VERSION, VERIFY_VERSION, PreflightArgs, UpgradeArgs
 from bdops.upgrades.catalog import Catalog, Rollback
 from bdops.upgrades.preflight import describe, preflight, require_passed
 from bdops.upgrades.upgrader import Upgrade, Upgrader
@@ -75,7 +75,7 @@ def plan_upgrade(
         _upgrading(target, upgrader, instances, upgrade, request, final) for target in upgrader.restarts(state, upgrade)
     ]
     if final and restarts:
-        first = min((t for t in restarts if "restart" in t.acts), key=lambda target: target.rank)
+        first = min((t for t in restarts if VERIFY_VERSION in t.acts), key=lambda target: target.rank)
         restarts[restarts.index(first)] = replace(first, note=f"{first.note}; {_LAST_CHANCE}")
     args = as_json(PreflightArgs(upgrade_to=upgrade.to, servers=tuple(upgrade.versions)))
     recheck = Target(name="preflight", acts=(PREFLIGHT,), note=f"to {upgrade.to}", args=args)
@@ -143,11 +143,16 @@ def _upgrading(
 ) -> Target:
     if target.instance is None or "restart" not in target.acts:
         return target
-    instance, old = instances[target.instance], upgrade.versions[target.instance]
+    instance = instances[target.instance]
+    command = shell_command(request.run, request.undo, instance)
+    if target.instance not in upgrade.versions:
+        return with_command(target, command)
+    old = upgrade.versions[target.instance]
     command = replace(
-        shell_command(request.run, request.undo, instance),
+        command,
         start_upgraded=upgrader.starts_upgraded(instance),
         verify=(VERIFY_VERSION,),
+        verify_undo=(VERIFY_OLD_VERSION,) if old else (),
     )
     args = as_json(UpgradeArgs(upgrade_to=upgrade.to, upgrade_from=old or upgrade.oldest, no_rollback=no_rollback))
     note = ", ".join(filter(None, (f"{old or 'unknown version'} to {upgrade.to}", target.note)))
@@ -165,8 +170,7 @@ def _skipped_notes(upgrade: Upgrade) -> tuple[str, ...]:
 
 
 def _preflight_notes(results: Sequence[CheckResult]) -> list[str]:
-    problems = [f"{describe(r)}. {r.hint}" for r in results if r.severity is not Severity.OK]
-    return [*problems, *(f"{r.code}: {notice.text}" for r in results for notice in r.notices)]
+    return [describe(result) for result in results if result.severity is not Severity.OK or result.notices]
 
 
 def _rollback_note(

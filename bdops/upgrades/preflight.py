@@ -55,9 +55,14 @@ def preflight(upgrader: Upgrader[Any], state: Any, upgrade: Upgrade) -> tuple[Ch
     results = [_result(SERVER_VERSIONS, SHARED_RULES[SERVER_VERSIONS], subject, concerns)]
     conditions = upgrader.conditions(state, upgrade)
     for code, rule in catalog.rules.items():
-        if upgrade.pending and rule.applies(upgrade.oldest, upgrade.to):
-            concerns = [] if rule.severity == "notice" else _concerns(conditions[code], subject)
-            results.append(_result(code, rule, subject, concerns))
+        if not upgrade.pending or not rule.applies(upgrade.oldest, upgrade.to):
+            continue
+        if rule.severity != "notice":
+            results.append(_result(code, rule, subject, _concerns(conditions[code], subject)))
+        elif code not in conditions:
+            results.append(_notice(code, rule, subject, ()))
+        elif concerns := _concerns(conditions[code], subject):
+            results.append(_notice(code, rule, subject, concerns))
     return tuple(results)
 
 
@@ -120,11 +125,14 @@ def _concerns(condition: Callable[[], Iterable[Concern]], subject: str) -> list[
     return concerns
 
 
+def _notice(code: str, rule: Rule, subject: str, concerns: Sequence[Concern]) -> CheckResult:
+    evidence = format_list([f"{concern.object}: {concern.detail}" for concern in concerns], 3)
+    summary = f"{rule.summary} ({evidence})" if evidence else rule.summary
+    notices = (Hint(general_cause(code), rule.advice),)
+    return CheckResult(code=code, severity=Severity.OK, subject=subject, summary=summary, notices=notices)
+
+
 def _result(code: str, rule: Rule, subject: str, concerns: Sequence[Concern]) -> CheckResult:
-    cause = general_cause(code)
-    if rule.severity == "notice":
-        notices = (Hint(cause, f"{rule.summary[0].upper()}{rule.summary[1:]}. {rule.advice}"),)
-        return CheckResult(code=code, severity=Severity.OK, subject=subject, summary="not checked", notices=notices)
     if not concerns:
         return CheckResult(code=code, severity=Severity.OK, subject=subject, summary="passed")
     findings = tuple(
@@ -134,7 +142,7 @@ def _result(code: str, rule: Rule, subject: str, concerns: Sequence[Concern]) ->
     is_unknown = all(concern.unknown for concern in concerns)
     summary = f"could not be checked: {rule.summary}" if is_unknown else rule.summary
     result = CheckResult(code=code, severity=severity, subject=subject, summary=summary, objects=findings)
-    return result.with_advice([Hint(cause, rule.advice)])
+    return result.with_advice([Hint(general_cause(code), rule.advice)])
 
 
 def _unknown_target(catalog: Catalog, upgrade: Upgrade) -> Iterator[Concern]:

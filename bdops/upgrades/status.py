@@ -25,11 +25,15 @@ def status_report(upgrader: Upgrader[Any], state: Any) -> Report:
         phase, rollback, detail = "unknown", _ROLLBACK[None], e.message
     counts = Counter(version or "an unknown version" for version in versions.values())
     rows = [{"server": name, "version": version or "unknown"} for name, version in versions.items()]
+    tables = [Table(name="servers", columns=_COLUMNS, rows=rows)]
+    if steps := [{"step": n, "action": text} for n, text in enumerate(upgrader.manual_rollback(state), 1)]:
+        columns = (Column("step"), Column("action"))
+        tables.append(Table(name="manual_rollback", title="Manual rollback", columns=columns, rows=steps))
     return Report(
         status="unknown" if phase == "unknown" or None in default else "ok",
         summary=", ".join(f"{plural(count, 'server')} on {version}" for version, count in sorted(counts.items())),
         facts={"phase": phase, "rollback": rollback, **({"detail": detail} if detail else {})},
-        tables=(Table(name="servers", columns=_COLUMNS, rows=rows),),
+        tables=tuple(tables),
     )
 
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
+from bdops.core.timeouts import collection_timeout
 from bdops.upgrades.catalog import Catalog, read_catalog
 from bdops.upgrades.versions import matches, numbers
 
@@ -17,6 +18,8 @@ if TYPE_CHECKING:
     from bdops.snapshots.planning import RequestInfo
 
 S = TypeVar("S")
+
+READ_TIMEOUT_S = 30.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,11 +72,15 @@ class Upgrader(ABC, Generic[S]):
 
     @abstractmethod
     def conditions(self, state: S, upgrade: Upgrade) -> Conditions:
-        """Return a condition for each rule that is not a notice. Building the table does no I/O; a condition may."""
+        """Return a condition for each rule; a notice needs none. Building the table does no I/O; a condition may."""
 
     @abstractmethod
     def snapshot(self, state: S, name: str, destination: str | None, request: RequestInfo) -> Sequence[Target]:
         """Return the targets that take a snapshot. The planner adds the hold."""
+
+    def read(self) -> S:
+        state: S = self.driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
+        return state
 
     def catalog(self, state: S) -> Catalog:
         return read_catalog(self.driver.component)
@@ -105,3 +112,7 @@ class Upgrader(ABC, Generic[S]):
     def rollback_obstacle(self, state: S, version: str) -> str | None:
         """Return why servers can no longer return to this version, on a path that allows a rollback at first."""
         return None
+
+    def manual_rollback(self, state: S) -> tuple[str, ...]:
+        """Return the steps of a rollback that bdops prints and never runs, if the system has one."""
+        return ()
