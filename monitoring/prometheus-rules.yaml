@@ -58,3 +58,12 @@ groups:
         annotations:
           summary: "{{ $labels.subject }}: {{ $labels.name }} is full within four days"
           description: "As it grew in the last day. `bdops check {{ $labels.subject }} --since 7d` has the trend without its wild values."
+  - name: bdops-planned-work
+    rules:
+      # Not for people: alertmanager.yaml uses it to inhibit other alerts about the host.
+      - alert: BdopsPlannedWork
+        expr: bdops_job_instance > time()
+        labels: {severity: none}
+        annotations:
+          summary: "{{ $labels.server }} is down for job {{ $labels.job_id }}"
+          description: "The job has stopped the server on purpose. `bdops check {{ $labels.cluster }}` shows what it mutes."

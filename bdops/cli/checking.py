@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -90,7 +91,11 @@ def _observe(
     session.doing(f"checking {format_list((subject.label for subject in subjects), 3)}")
     now = datetime.now(UTC)
     return observe(
-        subjects, timeout_s=session.timeout_s, now=now, planned_work=running_work, read_history=recent_series
+        subjects,
+        timeout_s=session.timeout_s,
+        now=now,
+        planned_work=partial(running_work, session),
+        read_history=recent_series,
     ), whole
 
 
@@ -132,13 +137,25 @@ def saved_observation(files: Sequence[Path], component: str | None = None) -> Ob
     return Observation(check_states(saved), {f"{state.cluster}/{c.name}": (c, state) for c, state in saved})
 
 
-def running_work() -> tuple[PlannedWork, ...]:
-    """Return the work of this user's running jobs, which is expected to cause findings."""
+def running_work(session: Session, suspects: Sequence[Subject], timeout_s: float) -> list[PlannedWork]:
+    """Return the work of this user's running jobs, and of those that hold the lease of a suspect's cluster."""
+    from bdops.collect.parallel import read_all
     from bdops.jobs.expected_alerts import running_jobs
     from bdops.jobs.store import JobStore
     from bdops.storage.directories import state_dir
 
-    return running_jobs(JobStore(state_dir()))
+    work = list(running_jobs(JobStore(state_dir())))
+    clusters = {subject.cluster for subject in suspects} - {job.cluster for job in work}
+    if clusters:
+        from bdops.jobs.published_work import published_work
+
+        tasks = {
+            cluster.name: partial(published_work, cluster, timeout_s=timeout_s)
+            for cluster in session.inventory().clusters
+            if cluster.name in clusters
+        }
+        work += (job for jobs in read_all(tasks, timeout_s=2 * timeout_s).values.values() for job in jobs)
+    return work
 
 
 def _is_whole(subject: Subject) -> bool:

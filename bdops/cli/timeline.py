@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bdops.cli.check_history import open_history
 from bdops.cli.checking import running_work, subjects_of
@@ -52,7 +53,7 @@ def timeline(session: Session, selector: str | None, since: datetime, now: datet
     # Check whole components, or the omitted instances would seem to have recovered.
     subjects = [replace(subject, names=frozenset()) for subject in subjects_of(session, None, selector)]
     labels = [subject.label for subject in subjects]
-    observation = observe(subjects, timeout_s=session.timeout_s, now=now, planned_work=running_work)
+    observation = observe(subjects, timeout_s=session.timeout_s, now=now, planned_work=partial(running_work, session))
     unknown: Unknown = {}
     noticed = _history_events(labels, observation, since, unknown)
     dated = _server_events(session.inventory().clusters, subjects, observation, unknown)

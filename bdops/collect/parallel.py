@@ -35,10 +35,13 @@ def describe_error(error: BaseException) -> str:
     return f"{type(error).__name__}: {text[0]}" if text else type(error).__name__
 
 
-def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_once: int | None = None) -> Collected:
+def read_all(
+    tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_once: int | None = None, enough: int | None = None
+) -> Collected:
     """Run the tasks concurrently, at most `at_once` at a time, until all have finished or `timeout_s` has passed.
 
-    The threads are daemons: a late one never delays the process's exit, and its result is dropped.
+    The wait also ends once `enough` tasks have succeeded. The threads are daemons: a late one never delays the
+    process's exit, and its result is dropped.
     """
     done: SimpleQueue[tuple[str, Any, BaseException | None]] = SimpleQueue()
 
@@ -58,7 +61,7 @@ def read_all(tasks: Mapping[str, Callable[[], Any]], *, timeout_s: float, at_onc
     values: dict[str, Any] = {}
     unread: dict[str, str] = {}
     deadline = time.monotonic() + timeout_s
-    while len(values) + len(unread) < len(tasks):
+    while len(values) + len(unread) < len(tasks) and len(values) != enough:
         try:
             name, value, error = done.get(timeout=max(0.0, deadline - time.monotonic()))
         except Empty:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -22,6 +23,12 @@ from bdops.plugin.component import Component, Observation
 
 GRACE_S = 2.0
 """Collectors keep their own deadline. One that overruns it by this much is abandoned."""
+LEASE_READ_S = 5.0
+"""Reading the lease gets this long, even if the collection has used up the timeout."""
+_SIGNS_OF_RESTART = (Tier.SETTINGS, Tier.PROCESS, Tier.SERVER, Tier.MEMBERSHIP, Tier.QUORUM, Tier.REDUNDANCY)
+
+FindWork = Callable[[Sequence["Subject"], float], Sequence[PlannedWork]]
+"""Returns the work of running jobs, given the subjects with findings that a job could explain, and a timeout."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,29 +58,51 @@ def observe(
     *,
     timeout_s: float,
     now: datetime,
-    planned_work: Callable[[], Sequence[PlannedWork]] = tuple,
+    planned_work: FindWork | None = None,
     read_history: ReadHistory | None = None,
 ) -> Observation:
     """Collect every subject's state concurrently and run its checks. A collector that hangs fails only its own checks.
 
-    `planned_work` is called after the collection. Findings that a running job explains are muted.
+    With `planned_work`, findings that a running job explains are muted.
     """
+    deadline = time.monotonic() + timeout_s
+    collected = _collect(subjects, timeout_s)
+    observation = _evaluate(subjects, collected, now)
+    if planned_work:
+        had_time = deadline - time.monotonic() > timeout_s / 2
+        observation = _with_work(observation, planned_work(_suspects(subjects, observation.survey), _left_s(deadline)))
+        # A job announces a server before it stops it, but may have finished with it since the collection. The work
+        # that was read before and after a second collection covers all of that collection.
+        if again := _maybe_outdated(subjects, observation.survey, had_time=had_time):
+            earlier = observation.survey.planned_work
+            observation = _evaluate(subjects, collected | _collect(again, timeout_s), now)
+            suspects = _suspects(subjects, _with_work(observation, earlier).survey)
+            observation = _with_work(observation, (*earlier, *planned_work(suspects, _left_s(deadline))))
+    return Observation(replace(observation.survey, read_history=read_history), observation.states)
+
+
+def _collect(subjects: Sequence[Subject], timeout_s: float) -> dict[str, Any]:
+    """Return each subject's state, or as a string the reason why there is none."""
     tasks: dict[str, Callable[[], Any]] = {subject.label: partial(_read, subject, timeout_s) for subject in subjects}
     longest_s = max((_deadline_s(subject, timeout_s) for subject in subjects), default=timeout_s)
     collected = read_all(tasks, timeout_s=longest_s + GRACE_S)
-    states = _with_serving(subjects, dict(collected.values))
+    return {**collected.values, **collected.unread}
+
+
+def _evaluate(subjects: Sequence[Subject], collected: Mapping[str, Any], now: datetime) -> Observation:
+    states = _with_serving(subjects, {label: state for label, state in collected.items() if not isinstance(state, str)})
     results: list[CheckResult] = []
     for subject in subjects:
         if subject.label in states:
             unfiltered = _run_checks(subject, states[subject.label], now)
         else:
-            unfiltered = _all_unknown(subject, collected.unread[subject.label])
+            unfiltered = _all_unknown(subject, collected[subject.label])
         results += [_only(result, subject.names) for result in unfiltered]
     observed = {
         subject.label: (subject.component, states[subject.label]) for subject in subjects if subject.label in states
     }
     survey = Survey(
-        results=mute_planned_work(results, planned_work(), now),
+        results=tuple(results),
         taken_at=now,
         places=_selected_locations(subjects),
         causation=merge_causation(subject.component.causation for subject in subjects),
@@ -83,9 +112,44 @@ def observe(
             if isinstance(subject.target, Cluster) and subject.target.uses
         },
         outages=_outages(observed.values()),
-        read_history=read_history,
     )
     return Observation(survey, observed)
+
+
+def _left_s(deadline: float) -> float:
+    return max(LEASE_READ_S, deadline - time.monotonic())
+
+
+def _with_work(observation: Observation, work: Sequence[PlannedWork]) -> Observation:
+    survey = observation.survey
+    current = tuple(job for job in dict.fromkeys(work) if survey.taken_at < job.until)
+    results = mute_planned_work(survey.results, current, survey.taken_at, survey.causation.never_planned)
+    return Observation(replace(survey, results=results, planned_work=current), observation.states)
+
+
+def _suspects(subjects: Sequence[Subject], survey: Survey) -> list[Subject]:
+    """Return the subjects with a finding that a job could explain, because it blames a server or a setting."""
+    labels = {
+        result.subject
+        for result in survey.results
+        if result.severity is not Severity.OK
+        and (any(f.blames for f in result.objects) or survey.causation.tier_of.get(result.code) is Tier.SETTINGS)
+    }
+    return [subject for subject in subjects if subject.label in labels and subject.label not in survey.outages]
+
+
+def _maybe_outdated(subjects: Sequence[Subject], survey: Survey, *, had_time: bool) -> list[Subject]:
+    """Return the subjects whose problems may stem from a restart that has just ended.
+
+    While a job restarts servers, any problem may. Otherwise the whole job may have ended, which is worth a second
+    collection only for the usual signs of a restart, and if the first collection was quick.
+    """
+    failing = [r for r in survey.results if r.severity is not Severity.OK and r.subject not in survey.outages]
+    signs = [r for r in failing if had_time and survey.causation.tier_of.get(r.code) in _SIGNS_OF_RESTART]
+    clusters = {job.cluster for job in survey.planned_work if job.instances or job.hosts}
+    clusters |= {result.subject.partition("/")[0] for result in signs}
+    labels = {result.subject for result in failing}
+    return [subject for subject in subjects if subject.cluster in clusters and subject.label in labels]
 
 
 def _selected_locations(subjects: Sequence[Subject]) -> dict[str, Place]:

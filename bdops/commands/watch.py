@@ -70,7 +70,8 @@ def watch(
     def check() -> Observation:
         if states:
             return saved_observation(states)
-        return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), planned_work=running_work)
+        work = partial(running_work, session)
+        return observe(subjects, timeout_s=session.timeout_s, now=datetime.now(UTC), planned_work=work)
 
     # Load saved states now, so that an invalid file is a command error and not a line on the screen.
     watcher = _Watcher(check, max(every_s, 1.0), last=check() if states else None)

@@ -129,6 +129,8 @@ class Causation:
     """By check, a pattern like `ExternalDependency.sign` that a symptom must match to be explained by it."""
     defers_to: Mapping[str, str] = field(default_factory=dict)
     """By the cause ID of a result, even an UNKNOWN one, the check of the same subject that explains it."""
+    never_planned: frozenset[str] = frozenset()
+    """Checks whose critical findings a job never mutes: failing clients, and faults that a stop cannot cause."""
     unseen: Mapping[str, str] = field(default_factory=dict)
     """By component, a note on what its checks do not cover."""
 

@@ -10,6 +10,7 @@ from functools import cached_property
 from bdops.checks.common_cause import Cause, Place, common_cause
 from bdops.checks.model import CheckResult, Severity, worst
 from bdops.checks.outage import Outage
+from bdops.checks.planned_work import PlannedWork
 from bdops.diagnosis.causes import Causation, CauseGraph, find_problems
 from bdops.diagnosis.changes import Series
 from bdops.diagnosis.incidents import Incident, group_incidents
@@ -23,7 +24,7 @@ class Survey:
     """Check results in the order in which they were run. The diagnosis is computed on first use.
 
     `places` locates each selected instance, `uses` lists by cluster the other clusters that it depends on, and
-    `outages` has the subjects of which no server responds.
+    `outages` has the subjects of which no server responds. `planned_work` is what running jobs were seen doing.
     """
 
     results: tuple[CheckResult, ...]
@@ -33,6 +34,7 @@ class Survey:
     uses: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     outages: Mapping[str, Outage] = field(default_factory=dict)
     read_history: ReadHistory | None = None
+    planned_work: tuple[PlannedWork, ...] = ()
 
     @cached_property
     def severity(self) -> Severity:

@@ -1,4 +1,4 @@
-"""The alerts that this user's jobs are expected to cause: running jobs, and recent removals of servers."""
+"""The alerts that jobs are expected to cause: running jobs, and this user's recent removals of servers."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
 from bdops.checks.planned_work import PlannedWork
-from bdops.core.plan import EMPTY, TAKES_DOWN, Plan
+from bdops.core.plan import EMPTY, TAKES_DOWN, Plan, Step
 from bdops.errors import BdopsError
-from bdops.jobs.state import JobState
+from bdops.jobs.state import JobState, StepState
 from bdops.jobs.store import Job, JobStore
 
 NO_END = datetime.max.replace(tzinfo=UTC)
@@ -18,24 +18,47 @@ NO_END = datetime.max.replace(tzinfo=UTC)
 ACTION_GRACE = timedelta(minutes=15)
 """The time from the last action on a server. By default an action may take 3 minutes, and its verification 10."""
 
+HOST_GRACE = timedelta(minutes=45)
+"""The time from the start of a command on a host, or of its reboot. The job waits 30 minutes for a reboot."""
+
 REMOVAL_GRACE = timedelta(hours=24)
 """The operator has this long to delete a drained and stopped server from the inventory."""
 
 
 def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None:
-    """Return the instances that a job has stopped and not yet started, and its active overrides."""
-    down = {
-        step.instance: datetime.fromisoformat(state.step(step.id).announced_at)
-        for step in plan.steps
-        if step.instance and not state.step(step.id).done and TAKES_DOWN & state.step(step.id).attempts.keys()
-    }
+    """Return the instances that a job has stopped and not yet started, its current hosts, and its active overrides."""
+    announced = [
+        (step, progress) for step in plan.steps if (progress := state.steps.get(step.id)) and progress.attempts
+    ]
+    instances = {step.instance for step, progress in announced if step.instance and _is_stopping(step, progress)}
+    if state.stopped:
+        instances |= state.stopped & {step.instance for step in plan.steps if {"start", "restart"} & set(step.acts)}
+    hosts = {step.name for step, progress in announced if step.component == "host" and not progress.done}
     settings = {entry.override.key.rpartition("/")[2] for entry in state.active_overrides}
-    if not down and not settings:
+    if not (instances or hosts or settings):
         return None
-    until = max(down.values()) + ACTION_GRACE if down else NO_END
+    until = NO_END
+    if instances or hosts:
+        last_action = max(
+            (progress.announced_at for _, progress in announced), default=state.started_at or plan.made_at
+        )
+        until = datetime.fromisoformat(last_action) + (HOST_GRACE if hosts else ACTION_GRACE)
     return PlannedWork(
-        job=job, by=state.by or plan.by, until=until, instances=frozenset(down), settings=frozenset(settings)
+        job=job,
+        by=state.by or plan.by,
+        until=until,
+        cluster=plan.cluster,
+        instances=frozenset(filter(None, instances)),
+        hosts=frozenset(hosts),
+        settings=frozenset(settings),
     )
+
+
+def _is_stopping(step: Step, progress: StepState) -> bool:
+    """Whether a step has begun to take its instance out of service, as by moving its leaders. A drain has not."""
+    if progress.done or step.last_gated < 0:
+        return False
+    return EMPTY not in step.acts or not TAKES_DOWN.isdisjoint(progress.attempts)
 
 
 def running_jobs(store: JobStore) -> tuple[PlannedWork, ...]:

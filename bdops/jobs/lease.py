@@ -6,6 +6,8 @@ The same job may retake its lease immediately, because its lock shows that the p
 
 Without SSH access, as on managed services, a job takes the lease on the job markers of its systems instead. Every job
 also posts there, so that both kinds see each other.
+
+The lease also carries the job's planned work, which `bdops.jobs.published_work` reads for `check`.
 """
 
 from __future__ import annotations
@@ -17,8 +19,9 @@ import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from bdops.checks.planned_work import PlannedWork
 from bdops.core.model import Host
 from bdops.core.quorum import majority
 from bdops.core.units import format_duration, plural
@@ -34,9 +37,10 @@ VALID_ON_MARKERS_S = 36.0
 MAX_HOSTS = 5
 CALL_TIMEOUT_S = 10.0
 
-# Arguments: $1 directory, $2 file name, $3 operation, $4 token, $5 TTL in seconds, $6 owner (one line of JSON).
+# Arguments: $1 directory, $2 file name, $3 operation, $4 token, $5 TTL in seconds, $6 the file's JSON lines.
 # The directory lock makes each call atomic. `ln` never replaces a file, so the lease is not granted twice even if the
-# directory is removed and recreated during a call. The file has three lines: expiry, token, owner.
+# directory is removed and recreated during a call. The file has three lines: expiry, token, owner. A fourth repeats
+# the owner with its work, which earlier releases cannot parse and do not read.
 _SCRIPT = """\
 set -u
 umask 077
@@ -78,6 +82,11 @@ exit 0
 def lease_hosts(hosts: Sequence[Host]) -> list[Host]:
     """Return the hosts that store the lease: the first by name among those with SSH."""
     return sorted((h for h in hosts if not h.ssh.none), key=lambda h: h.name)[:MAX_HOSTS]
+
+
+def lease_file(cluster: str) -> str:
+    """Return the name of a cluster's lease in a host's `work_dir`."""
+    return re.sub(r"[^A-Za-z0-9._-]", "_", cluster) + ".lease"
 
 
 class LeaseHeld(BdopsError):
@@ -126,13 +135,15 @@ class Lease:
         self._systems = systems
         self._alone = alone
         self._has_hosts: bool | None = None
-        self._taking = threading.Lock()
+        self._taking = threading.RLock()
         self._pool = pool
         self._hosts = lease_hosts(hosts) or list(hosts[:1])  # Its error explains that SSH is disabled.
         self._good_until = 0.0
         self._lost: BdopsError | None = None
         self._stop = threading.Event()
         self._thread: threading.Thread | None = None
+        self._work: dict[str, PlannedWork | None] = {}
+        self._published: frozenset[str] = frozenset()
 
     def take(self) -> None:
         """Take the lease on a majority of the hosts, and renew it until `drop`.
@@ -158,6 +169,21 @@ class Lease:
         if self._lost is not None:
             raise LeaseLost(f"the cluster's lease is lost: {self._lost.message}", where=self._lost.where)
 
+    def set_work(self, job: str, work: PlannedWork | None) -> None:
+        """Replace the work of this job or of a child job. The next renewal publishes it."""
+        self._work[job] = work
+
+    def publish(self) -> None:
+        """Renew the lease now if the work has grown, so that no check sees its effect first. This never raises."""
+        if self._has_news():
+            with self._taking:
+                # The steps of a wave arrive together, and one renewal serves them all.
+                if self._has_news() and not self._stop.is_set():
+                    self._try_renewal()
+
+    def _has_news(self) -> bool:
+        return any(work and not work.names <= self._published for work in list(self._work.values()))
+
     def drop(self) -> None:
         """Release the lease on every host, with one retry. On unreachable hosts it expires within a minute."""
         self._stop.set()
@@ -178,22 +204,27 @@ class Lease:
 
     def _renew(self) -> None:
         while not self._stop.wait(RENEW_EVERY_S):
-            try:
+            self._try_renewal()
+
+    def _try_renewal(self) -> None:
+        try:
+            if not isinstance(self._lost, LeaseHeld):
                 self._take()
-            except LeaseHeld as e:
-                self._lost = e
-                return
-            except BdopsError:
-                continue  # `check` fails once renewals have failed for too long.
+        except LeaseHeld as e:
+            self._lost = e
+        except BdopsError:
+            return  # `check` fails once renewals have failed for too long.
 
     def _take(self) -> None:
         """Take the lease on the hosts or the markers. Its validity counts from before the first call."""
         with self._taking:
             started_at = time.monotonic()
+            self.owner = replace(self.owner, work=tuple(filter(None, list(self._work.values()))))
             unknown = self._take_on_hosts() if self._has_hosts is not False else None
             if self._has_hosts and unknown is None:
                 self._good_until = started_at + VALID_FOR_S
             errors = self._post()
+            self._published = frozenset(name for work in self.owner.work for name in work.names)
             if self._has_hosts and unknown is None:
                 return
             if self._systems and len(self._markers) - len(errors) >= majority(self._systems):
@@ -242,7 +273,8 @@ class Lease:
             return list(threads.map(lambda host: self._call(host, verb), self._hosts))
 
     def _call(self, host: Host, verb: str) -> str | Held | BdopsError:
-        result = call(self._pool, host, self.cluster, verb, token=self.owner.job, owner=self.owner.dumped())
+        lines = f"{replace(self.owner, work=()).dumped()}\n{self.owner.dumped()}"
+        result = call(self._pool, host, self.cluster, verb, token=self.owner.job, owner=lines)
         return self._call(host, "take") if result == "free" and not self._stop.is_set() else result
 
 
@@ -264,9 +296,17 @@ class InheritedLease(Lease):
         self.cluster = lease.cluster
         self.owner = lease.owner
         self.take = self.check = lease.check  # type: ignore[method-assign]
+        self.publish = lease.publish  # type: ignore[method-assign]
+        self._parent = lease
+        self._jobs: set[str] = set()
+
+    def set_work(self, job: str, work: PlannedWork | None) -> None:
+        self._jobs.add(job)
+        self._parent.set_work(job, work)
 
     def drop(self) -> None:
-        return None
+        for job in self._jobs:
+            self._parent.set_work(job, None)
 
 
 class NoLease(Lease):
@@ -275,7 +315,8 @@ class NoLease(Lease):
     def __init__(self, cluster: str, owner: LeaseOwner) -> None:
         self.cluster = cluster
         self.owner = owner
-        self.take = self.check = self.drop  # type: ignore[method-assign]
+        self.take = self.check = self.publish = self.drop  # type: ignore[method-assign]
+        self._work = {}
 
     def drop(self) -> None:
         return None
@@ -324,8 +365,7 @@ def call(
     pool: SshPool, host: Host, cluster: str, verb: str, *, token: str = "", owner: str = "{}"
 ) -> str | Held | BdopsError:
     """Run the lease script on one host. Return `taken`, `dropped`, `free`, the holder, or the error."""
-    file = re.sub(r"[^A-Za-z0-9._-]", "_", cluster) + ".lease"
-    argv = ("sh", "-c", _SCRIPT, "bdops-lease", host.work_dir, file, verb, token, str(TTL_S), owner)
+    argv = ("sh", "-c", _SCRIPT, "bdops-lease", host.work_dir, lease_file(cluster), verb, token, str(TTL_S), owner)
     deadline = time.monotonic() + CALL_TIMEOUT_S
     while True:
         try:

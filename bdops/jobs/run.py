@@ -13,12 +13,16 @@ from bdops.core.model import Instance
 from bdops.core.plan import Plan, Step
 from bdops.errors import BdopsError, OperationFailed
 from bdops.jobs.control import Control, Deadline, Paused
+from bdops.jobs.expected_alerts import expected_alerts
 from bdops.jobs.feed import Feed
 from bdops.jobs.journal import Event, Journal
 from bdops.jobs.lease import Lease
 from bdops.jobs.state import JobState, OverrideEntry
 from bdops.plugin.driver import Driver, Override
 from bdops.transport.ssh.pool import SshPool
+
+_CHANGES_WORK = frozenset({"started", "act_announced", "step_done", "borrowed", "kept", "restored"})
+"""The events after which the lease may have to name other instances or settings."""
 
 Waiting = Callable[[Step, str], None]
 """A callback that repeatedly receives what a step is waiting for. The text is not journaled."""
@@ -70,7 +74,11 @@ class Run:
         with self.lock:
             entry = self.journal.append(event, **fields)
             self.state.apply(entry)
-            return entry
+            if event in _CHANGES_WORK:
+                self.lease.set_work(self.job_id, expected_alerts(self.job_id, self.plan, self.state))
+        if event in _CHANGES_WORK:
+            self.lease.publish()
+        return entry
 
     def baseline(self, component: str) -> Mapping[str, Any]:
         return self.plan.baseline.get(component, {})
@@ -200,6 +208,14 @@ class Context:
 
     def waiting(self, text: str) -> None:
         self.run.waiting(self.step, text)
+
+    def remember(self, key: str, value: str, *, text: str) -> None:
+        self.run.note("said", step=self.step.id, text=text, key=key, value=value)
+
+    def recall(self, key: str) -> str:
+        with self.run.lock:
+            events = (e for e in reversed(self.run.journal.events) if e["event"] == "said")
+            return next((e["value"] for e in events if (e.get("step"), e.get("key")) == (self.step.id, key)), "")
 
     def get_request(self, name: str) -> str | None:
         try:

@@ -150,6 +150,14 @@ class ActionContext(Protocol):
         """Show what the action is waiting for, as a noun phrase. The text is not journaled."""
         ...
 
+    def remember(self, key: str, value: str, *, text: str) -> None:
+        """Say `text`, and journal a value with it for this step's later actions and attempts."""
+        ...
+
+    def recall(self, key: str) -> str:
+        """Return the value that this step has last remembered, or an empty string."""
+        ...
+
     def get_request(self, name: str) -> str | None:
         """Return a value that the operator sent to the running job, as with `bdops jobs throttle`."""
         ...

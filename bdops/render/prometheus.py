@@ -85,6 +85,7 @@ def _registry(survey: Survey, previous: str) -> CollectorRegistry:
         findings.labels(result.subject, result.code).set(len(result.objects))
         for metric in result.metrics:
             value.labels(result.subject, result.code, redact(metric.name), metric.unit).set(metric.value)
+    _add_planned_work(registry, survey)
     before = _last_successes(previous)
     for subject in dict.fromkeys(r.subject for r in survey.results):
         run.labels(subject).set(now)
@@ -92,6 +93,20 @@ def _registry(survey: Survey, previous: str) -> CollectorRegistry:
         if known or subject in before:
             success.labels(subject).set(now if known else before[subject])
     return registry
+
+
+def _add_planned_work(registry: CollectorRegistry, survey: Survey) -> None:
+    """The value is a deadline, so that a stale textfile inhibits nothing. Prometheus reserves `job` and `instance`."""
+    from prometheus_client import Gauge
+
+    labels = ["cluster", "host", "server", "job_id"]
+    gauge = Gauge("bdops_job_instance", "Until when a job may keep a server down", labels, registry=registry)
+    clusters = {result.subject.partition("/")[0] for result in survey.results}
+    for work in (work for work in survey.planned_work if work.cluster in clusters):
+        for server in work.instances | work.hosts:
+            # A host is CLUSTER/HOST, and an instance CLUSTER/COMPONENT/HOST or CLUSTER/COMPONENT/HOST/PROCESS.
+            host = server.split("/")[:3][-1]
+            gauge.labels(work.cluster, host, server, work.job).set(int(work.until.timestamp()))
 
 
 def _last_successes(text: str) -> dict[str, float]:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
-from dataclasses import asdict
 from typing import Protocol
 
 from bdops.errors import BdopsError, StateUnknown
@@ -95,7 +94,7 @@ class NoteJobMarker:
 
 
 def _serialize(owner: LeaseOwner, until_ms: int) -> str:
-    return json.dumps({**asdict(owner), "until_ms": until_ms})
+    return json.dumps({**owner.as_json(), "until_ms": until_ms})
 
 
 def _read(store: NoteStore) -> dict[int, tuple[LeaseOwner, int]]:
@@ -105,7 +104,7 @@ def _read(store: NoteStore) -> dict[int, tuple[LeaseOwner, int]]:
         try:
             fields = json.loads(note)
             until_ms = int(fields.pop("until_ms"))
-            notes[number] = LeaseOwner(**fields), until_ms
+            notes[number] = LeaseOwner.from_json(fields), until_ms
         except (ValueError, TypeError, KeyError, AttributeError):
             raise StateUnknown(
                 f"the cluster's lease holder is unknown: note {number} of its lease is damaged",

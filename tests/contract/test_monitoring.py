@@ -6,7 +6,7 @@ import json
 import re
 import shlex
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from itertools import combinations
 from pathlib import Path
 from typing import Any
@@ -17,6 +17,7 @@ import yaml
 from prometheus_client.parser import text_string_to_metric_families
 
 from bdops.checks.model import CheckResult, Metric, Severity
+from bdops.checks.planned_work import PlannedWork
 from bdops.diagnosis.survey import Survey
 from bdops.registry import COMPONENTS, component
 from bdops.render.prometheus import prometheus_text
@@ -67,6 +68,24 @@ def test_every_rule_has_a_summary_and_an_action_with_existing_labels() -> None:
         assert set(rule["annotations"]) == {"summary", "description"}
         assert rule["labels"]["severity"] in ("warning", "critical")
         assert set(re.findall(r"\$labels\.(\w+)", text)) <= labels
+
+
+def test_the_inhibition_matches_the_hosts_of_a_running_job() -> None:
+    now = datetime(2027, 1, 1, tzinfo=UTC)
+    until = now + timedelta(minutes=15)
+    instances = frozenset({"prod/kafka/node1", "prod/hdfs/node2/datanode"})
+    work = PlannedWork(
+        job="j", by="ann", until=until, cluster="prod", instances=instances, hosts=frozenset({"prod/n3"})
+    )
+    result = CheckResult(code="X", severity=Severity.OK, subject="prod/kafka", summary="")
+    families = text_string_to_metric_families(prometheus_text(Survey((result,), now, planned_work=(work,))))
+    samples = [sample for family in families if family.name == "bdops_job_instance" for sample in family.samples]
+    assert {s.labels["host"]: s.value for s in samples} == dict.fromkeys(("node1", "node2", "n3"), until.timestamp())
+    (rule,) = yaml.safe_load((MONITORING / "prometheus-rules.yaml").read_text())["groups"][1]["rules"]
+    (inhibition,) = yaml.safe_load((MONITORING / "alertmanager.yaml").read_text())["inhibit_rules"]
+    assert samples[0].name in promql_parser.parse(rule["expr"]).prettify()
+    assert inhibition["source_matchers"] == [f'alertname="{rule["alert"]}"']
+    assert set(inhibition["equal"]) <= samples[0].labels.keys()
 
 
 def test_severities_are_compared_with_those_that_are_written() -> None:

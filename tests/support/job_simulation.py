@@ -205,6 +205,12 @@ class SimDriver(BaseDriver):
 
 
 class SimLease:
+    def set_work(self, job: str, work: object) -> None:
+        return None
+
+    def publish(self) -> None:
+        return None
+
     def check(self) -> None:
         return None
 

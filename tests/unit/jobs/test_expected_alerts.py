@@ -5,11 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.planned_work import mute_planned_work
 from bdops.core.plan import EMPTY, Plan, Step
-from bdops.jobs.expected_alerts import ACTION_GRACE, REMOVAL_GRACE, expected_alerts, removals
+from bdops.jobs.expected_alerts import ACTION_GRACE, HOST_GRACE, REMOVAL_GRACE, expected_alerts, removals
 from bdops.jobs.state import JobState, replay
+from bdops.registry import component
 
 NOW = datetime(2026, 3, 1, 3, tzinfo=UTC)
 NODE3, NODE4 = "prod/kafka/node3", "prod/kafka/node4"
@@ -48,6 +51,44 @@ def test_a_broker_that_does_not_come_back_in_time_is_an_alarm_again() -> None:
     assert mute_planned_work([under_replicated((NODE3,))], [alerts], late)[0].severity is Severity.CRITICAL
 
 
+@pytest.mark.parametrize(
+    "code",
+    [
+        "KAFKA_OFFLINE_PARTITIONS",
+        "KAFKA_QUORUM",
+        "HDFS_MISSING_BLOCKS",
+        "HDFS_JOURNAL_QUORUM",
+        "ES_STATUS",
+        "ES_MASTER_QUORUM",
+        "ZK_QUORUM",
+    ],
+)
+def test_an_outage_is_an_alarm_even_if_the_job_has_caused_it(code: str) -> None:
+    alerts = expected_alerts("job1", PLAN, replay(BEGUN))
+    assert alerts is not None
+    system = component(code.partition("_")[0].lower())
+    assert system.causation.never_planned <= {check.code for check in system.checks}
+    outage = replace(under_replicated((NODE3,)), code=code)
+    assert mute_planned_work([outage], [alerts], NOW, system.causation.never_planned) == (outage,)
+
+
+def test_a_maintained_host_is_expected_down_from_its_stop_until_its_start() -> None:
+    steps = (
+        Step(id="stop", component="kafka", name=NODE3, instance=NODE3, acts=("stop",)),
+        Step(id="reboot", component="host", name="prod/node3", acts=("reboot",)),
+        Step(id="start", component="kafka", name=NODE3, instance=NODE3, acts=("start",)),
+    )
+    plan, state, seen = replace(PLAN, waves=tuple((step,) for step in steps)), replay(BEGUN[:1]), []
+    for step in steps:
+        for event in ("act_announced", "step_done"):
+            fields = {"act": step.id, "attempt": 1, "instance": step.instance, "left_down": step.id == "stop"}
+            state.apply({"event": event, "at": NOW.isoformat(), "step": step.id, **fields})
+            alerts = expected_alerts("job1", plan, state)
+            seen.append(alerts and (alerts.names, alerts.until - NOW))
+    server, host = ({NODE3}, ACTION_GRACE), ({NODE3, "prod/node3"}, HOST_GRACE)
+    assert seen == [server, server, host, server, server, None]
+
+
 def test_a_jobs_throttle_is_expected_until_it_is_restored() -> None:
     key = "leader.replication.throttled.rate"
     override = {"component": "kafka", "object": NODE3, "key": key, "previous": None, "value": "1000"}
@@ -57,7 +98,8 @@ def test_a_jobs_throttle_is_expected_until_it_is_restored() -> None:
         {"event": "act_announced", "at": NOW.isoformat(), "step": "node3", "act": "move", "attempt": 1},
         {"event": "borrowed", "at": NOW.isoformat(), "step": "node3", **override},
     ]
-    alerts = expected_alerts("job1", PLAN, replay(events))
+    plan = replace(PLAN, waves=((replace(STEPS[0], acts=("move",)),),))
+    alerts = expected_alerts("job1", plan, replay(events))
     assert alerts is not None
     throttle = CheckResult(
         code="KAFKA_THROTTLE",
@@ -68,7 +110,9 @@ def test_a_jobs_throttle_is_expected_until_it_is_restored() -> None:
     )
     assert mute_planned_work([throttle], [alerts], NOW)[0].severity is Severity.OK
     given_back = {"event": "restored", "at": NOW.isoformat(), "step": "node3", **override}
-    assert expected_alerts("job1", PLAN, replay([*events, given_back])) is None
+    elsewhere = replace(throttle, subject="staging/kafka")
+    assert mute_planned_work([elsewhere], [alerts], NOW)[0].severity is Severity.WARNING
+    assert expected_alerts("job1", plan, replay([*events, given_back])) is None
 
 
 def test_a_drained_and_stopped_server_is_no_alarm_until_it_is_started_or_a_day_has_passed() -> None:

@@ -7,15 +7,18 @@ import threading
 import time
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from bdops.checks.planned_work import PlannedWork
 from bdops.core.model import Host, Ssh
 from bdops.errors import StateUnknown, Unreachable
 from bdops.jobs import lease
 from bdops.jobs.lease import TTL_S, Held, Lease, LeaseHeld, LeaseLost, read_leases, require_free
+from bdops.jobs.published_work import read_on_host
 from bdops.plugin.job_marker import LeaseOwner
 from bdops.transport.ssh.results import Completed
 from tests.support import requirements
@@ -137,6 +140,55 @@ def test_hosts_without_ssh_store_no_lease(hosts: Hosts) -> None:
     assert read_leases(pool, "prod", hosts.all[:2]) == []
     with pytest.raises(StateUnknown, match="does not answer"):
         Lease(pool, "prod", hosts.all[:2], ANN).take()
+
+
+WORK = PlannedWork(
+    job=ANN.job,
+    by=ANN.by,
+    until=datetime(2027, 1, 1, tzinfo=UTC),
+    cluster="prod",
+    instances=frozenset({"prod/kafka/node1"}),
+)
+
+
+def test_the_work_is_published_at_once_and_ends_with_the_lease(hosts: Hosts) -> None:
+    pool: Any = hosts
+    ours = hosts.lease(ANN)
+    ours.take()
+    child = lease.InheritedLease(ours)
+    child.set_work("child", WORK)
+    child.publish()
+    assert [read_on_host(pool, host, "prod", 10) for host in hosts.all] == [replace(ANN, work=(WORK,))] * 3
+    # Earlier releases accept no other keys in the third line.
+    assert Path(hosts.all[0].work_dir, "prod.lease").read_text().splitlines()[2] == ANN.dumped()
+    hosts.let_time_pass()
+    assert read_on_host(pool, hosts.all[0], "prod", 10) is None
+    ours.drop()
+    assert read_on_host(pool, hosts.all[0], "prod", 10) is None
+    assert not Path(hosts.all[0].work_dir).exists()
+
+
+def test_the_lease_of_an_earlier_release_has_no_work(hosts: Hosts) -> None:
+    pool: Any = hosts
+    owner = '{"job": "ann-1", "command": "kafka restart", "by": "ann@laptop (pid 1)"}'
+    assert lease.call(pool, hosts.all[0], "prod", "take", token="ann-1", owner=owner) == "taken"
+    assert read_on_host(pool, hosts.all[0], "prod", 10) == ANN
+
+
+def test_the_lease_returns_to_hosts_that_lost_it_in_a_reboot(hosts: Hosts, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(lease, "VALID_FOR_S", 0)
+    ours = hosts.lease(ANN)
+    ours.take()
+    hosts.away = {host.name for host in hosts.all}
+    ours.set_work(ANN.job, WORK)
+    ours.publish()
+    for host in hosts.all:
+        Path(host.work_dir, "prod.lease").unlink()
+    hosts.away = set()
+    ours.check()
+    with pytest.raises(LeaseHeld):
+        hosts.lease(BOB).take()
+    ours.drop()
 
 
 class Post:

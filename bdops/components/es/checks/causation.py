@@ -75,6 +75,7 @@ CAUSATION = Causation(
         "ES_ALLOCATION_SETTINGS": f"enable:|{UNEXPLAINED}",
         "ES_ALLOCATION_EXCLUDES": f"filter:|node_shutdown:|node_replacement:|{UNEXPLAINED}",
     },
+    never_planned=frozenset({"ES_STATUS", "ES_MASTER", "ES_MASTER_QUORUM", "ES_DISK", "ES_READ_ONLY_BLOCK"}),
     unseen={
         "es": "Not examined in Elasticsearch: single failed or slow requests (see the client's error, the slow"
         " log, `GET _nodes/hot_threads`), document contents, Kibana and data shippers."

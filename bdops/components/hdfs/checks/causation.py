@@ -70,6 +70,17 @@ CAUSATION = Causation(
         "hdfs.under_replicated.corrupt_replicas": "HDFS_CORRUPT_REPLICAS",
         "hdfs.unknown.no_active_namenode": "HDFS_ACTIVE_NAMENODE",
     },
+    never_planned=frozenset(
+        {
+            "HDFS_MISSING_BLOCKS",
+            "HDFS_EC_GROUPS",
+            "HDFS_JOURNAL_QUORUM",
+            "HDFS_ACTIVE_NAMENODE",
+            "HDFS_SAFE_MODE",
+            "HDFS_VOLUME_FAILED",
+            "HDFS_NAME_DIR_FAILED",
+        }
+    ),
     unseen={
         "hdfs": "Not checked in HDFS: individual files and their permissions (`hdfs fsck PATH -files -blocks`, "
         "`hdfs dfs -ls`), errors in client logs, and whether clients reach the DataNodes"

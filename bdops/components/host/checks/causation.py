@@ -18,6 +18,7 @@ CAUSATION = Causation(
     alone=frozenset({"HOST_CLOCK_SKEW", "HOST_HEAPS", "HOST_SWAP"}),
     only_critical=frozenset({"HOST_DISK_USE", "HOST_INODE_USE"}),
     repeats={"HOST_SERVICE": NOT_SERVING},
+    never_planned=frozenset({"HOST_DISK_USE", "HOST_INODE_USE"}),
     unseen={
         "host": "not checked on the hosts: the kernel log (`dmesg -T`), the network between them, and "
         "disk speed (`iostat -x 1`)"

@@ -78,6 +78,9 @@ CAUSATION = Causation(
         "kafka.group.offsets_partition_offline": "KAFKA_OFFLINE_PARTITIONS",
         "kafka.group.commits_rejected": "KAFKA_UNDER_MIN_ISR",
     },
+    never_planned=frozenset(
+        {"KAFKA_OFFLINE_PARTITIONS", "KAFKA_UNDER_MIN_ISR", "KAFKA_QUORUM", "KAFKA_DISK_USE", "KAFKA_LOG_DIR_OFFLINE"}
+    ),
     unseen={
         "kafka": "Not examined in Kafka: client settings and logs, request latency, "
         "quotas, record contents, Connect and MirrorMaker."

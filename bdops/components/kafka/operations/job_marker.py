@@ -48,11 +48,13 @@ class GroupJobMarker:
         self._failover = Failover()
         self._member = ""
         self._generation = -1
+        self._posted: LeaseOwner | None = None
         self._is_required = False
 
     def post(self, owner: LeaseOwner, *, must: bool) -> LeaseOwner | None:
         self._is_required = must
-        if self._member and self._still_leads():
+        # A member can change its metadata only by joining again.
+        if self._member and self._still_leads() and owner == self._posted:
             return None
         if not self._member:
             for member, other in self._members():
@@ -118,6 +120,7 @@ class GroupJobMarker:
             )
         )
         raise_for(synced.error_code, None, f"lead group {GROUP}", needs=NEEDS)
+        self._posted = owner
         return None
 
     def _members(self) -> list[tuple[str, LeaseOwner]]:

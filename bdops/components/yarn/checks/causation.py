@@ -35,6 +35,7 @@ CAUSATION = Causation(
             ExternalDependency(("HDFS_QUOTA",), sign="QuotaExceededException"),
         ),
     },
+    never_planned=frozenset({"YARN_RM_ACTIVE"}),
     unseen={
         "yarn": "Not checked in YARN: older applications, the work inside containers, rejected submissions, and the "
         "timeline and history servers. For one application, run `bdops why APPLICATION`."

@@ -50,6 +50,7 @@ CAUSATION = Causation(
             "ZK_SERVER_LOG",
         }
     ),
+    never_planned=frozenset({"ZK_QUORUM", "ZK_LEADER", "ZK_DATA_DISK", "ZK_DATA_LOST"}),
     unseen={
         "zk": "Not checked in ZooKeeper: single znodes, their ACLs, and the clients. `bdops zk log FILE` also explains "
         "client logs."
