@@ -149,7 +149,8 @@ class Check(Generic[S]):
     """A check: a pure function from a state to a verdict, or to None if the check does not apply.
 
     The result is UNKNOWN if a state field in `needs` is None; fields in `uses` are optional. `text` loads the check's
-    page on demand, with `words` as the values of its placeholders.
+    page on demand, with `words` as the values of its placeholders. A soak ignores the checks that are
+    `expected_in_rollout`, such as those for mixed versions or settings.
     """
 
     code: str
@@ -159,6 +160,7 @@ class Check(Generic[S]):
     uses: tuple[str, ...] = ()
     thresholds: tuple[Threshold, ...] = ()
     on: bool = True
+    expected_in_rollout: bool = False
     words: Mapping[str, object] = field(default_factory=dict)
     text: Callable[[], CheckText] = CheckText
 

@@ -21,6 +21,7 @@ from bdops.jobs.journal import Event
 from bdops.jobs.launch import Listener, Site, earlier_measurements, expiring_tickets, process_identity, run_job
 from bdops.jobs.lease import require_free
 from bdops.jobs.planning import Options, Part, Planned, make_plan
+from bdops.jobs.soak import with_check_baseline
 from bdops.jobs.state import JobState
 from bdops.jobs.steps import GateRefused
 from bdops.jobs.store import Job, JobStore
@@ -53,7 +54,8 @@ def build_plan(session: Session, site: Site, command: str, parts: Sequence[Part]
     if not session.dry_run and session.take_plan is None and not given.get("beside"):
         markers = filter(None, site.job_markers(site.drivers))
         require_free(site.pool, cluster.name, cluster.hosts, list(markers))
-    return make_plan(command, cluster.name, parts, site.pool, plan_options(session, given))
+    planned = make_plan(command, cluster.name, parts, site.pool, plan_options(session, given))
+    return replace(planned, plan=with_check_baseline(planned.plan, site.deployments))
 
 
 def plan_options(session: Session, given: dict[str, Any]) -> Options:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -17,6 +17,7 @@ from bdops.render.plans import plan_report
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
+    from bdops.core.restart_command import RestartCommand
 
 
 def resume_if_paused(
@@ -27,6 +28,7 @@ def resume_if_paused(
     limits: Limits,
     *,
     detailed_exitcode: bool = False,
+    commands: Mapping[str, RestartCommand] | None = None,
 ) -> bool:
     """Offer to resume a paused job with the same work, and run it. Return False if there is none or it is declined.
 
@@ -34,7 +36,7 @@ def resume_if_paused(
     """
     if session.take_plan is not None:
         return False
-    paused = same_work(unfinished_jobs(store(), site.cluster.name), command, instances)
+    paused = same_work(unfinished_jobs(store(), site.cluster.name), command, instances, commands)
     if paused is None:
         return False
     if reason := reason_to_replan(paused, site):

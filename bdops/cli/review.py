@@ -22,6 +22,10 @@ _SERVICE_UNDO_NOTES = {
     "restart": "A restart cannot be undone. An instance that the job left down is started again.",
     "start": "Instances that the job started keep running.",
 }
+_COMMAND_UNDO_NOTES = {
+    True: "The servers are restarted with the undo command, the last one first.",
+    False: "The command is not undone. An instance that the job left down is started again.",
+}
 
 
 def present_plan(
@@ -83,7 +87,8 @@ def add_review(session: Session, planned: Planned, site: Site) -> Plan:
 
 def _undo_notes(plan: Plan, site: Site) -> tuple[str, ...]:
     """Describe what `jobs undo` does about each kind of step."""
-    from bdops.core.plan import GATE
+    from bdops.core.plan import GATE, SOAK
+    from bdops.core.restart_command import command_of
 
     if "playbook" in plan.components:
         return ("A playbook cannot be undone as a whole.",)
@@ -91,9 +96,11 @@ def _undo_notes(plan: Plan, site: Site) -> tuple[str, ...]:
     unknown: list[str] = []
     for step in plan.steps:
         descriptions = {**_SERVICE_UNDO_NOTES, **site.drivers[step.component].undo_notes}
+        if command := command_of(step):
+            descriptions["restart"] = _COMMAND_UNDO_NOTES[bool(command.undo)]
         matches = [descriptions[action] for action in step.acts if action in descriptions]
         notes += matches
-        unknown += [] if matches else [action for action in step.acts if action != GATE]
+        unknown += [] if matches else [action for action in step.acts if action not in (GATE, SOAK)]
     if unknown:
         notes.append(f"No undo is available for: {', '.join(dict.fromkeys(unknown))}.")
     return tuple(dict.fromkeys(notes))

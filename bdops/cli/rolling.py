@@ -7,18 +7,21 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import UTC, datetime
+from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from bdops.cli.options import SelectorArgument, StateOption, parse_time
 from bdops.cli.session import get_session
-from bdops.errors import UsageError
+from bdops.errors import Refused, UsageError
 
 if TYPE_CHECKING:
     from bdops.cli.application import App
     from bdops.cli.session import Session
+    from bdops.core.model import Instance
     from bdops.core.plan import Target
+    from bdops.core.restart_command import RestartCommand
     from bdops.jobs.executor import Limits
     from bdops.jobs.launch import Site
     from bdops.plugin.driver import Driver
@@ -65,6 +68,26 @@ Between = Annotated[
 AcceptRisk = Annotated[
     list[str] | None, typer.Option("--accept-risk", metavar="CODE", help="Override this safety rule. May be repeated.")
 ]
+Run = Annotated[
+    str | None,
+    typer.Option(
+        "--run",
+        metavar="COMMAND",
+        help="Run this shell command on each host while its server is stopped. {host} and {process} are filled in.",
+    ),
+]
+Undo = Annotated[
+    str | None,
+    typer.Option(
+        "--undo", metavar="COMMAND", help="The command that reverts --run, after a failure or in `jobs undo`."
+    ),
+]
+Soak = Annotated[
+    float | None,
+    typer.Option(
+        "--soak", metavar="TIME", parser=parse_time, help="Wait after the first wave, and pause if a check gets worse."
+    ),
+]
 DetailedExitcode = Annotated[
     bool, typer.Option("--detailed-exitcode", help="With --dry-run: exit 6 if changes are pending.")
 ]
@@ -81,6 +104,9 @@ def add_verbs(app: App, component: str, title: str) -> None:
     def restart(
         ctx: typer.Context,
         selector: SelectorArgument = None,
+        run: Run = None,
+        undo: Undo = None,
+        soak: Soak = None,
         waves: Waves = None,
         max_parallel: MaxParallel = None,
         canary: Canary = False,
@@ -96,6 +122,9 @@ def add_verbs(app: App, component: str, title: str) -> None:
             component,
             "restart",
             selector,
+            run=run,
+            undo=undo,
+            soak_s=soak,
             waves=waves or "auto",
             max_parallel=max_parallel,
             canary=canary,
@@ -164,6 +193,9 @@ def roll(
     verb: str,
     selector: str | None,
     *,
+    run: str | None = None,
+    undo: str | None = None,
+    soak_s: float | None = None,
     waves: str = "auto",
     max_parallel: int | None = None,
     canary: bool = False,
@@ -174,7 +206,10 @@ def roll(
     detailed_exitcode: bool = False,
 ) -> None:
     """Plan, confirm and run a restart, stop or start of the selected instances."""
+    from bdops.core.restart_command import shell_command
     from bdops.jobs.executor import Limits
+
+    require_valid_commands(run, undo, accepted)
 
     def targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
         return driver.targets(state, names, verb)
@@ -187,10 +222,31 @@ def roll(
         command=f"{component} {verb}",
         verb=verb,
         only=only,
-        options={"mode": waves, "max_parallel": max_parallel, "canary": canary, "accepted": accepted},
+        options={"mode": waves, "max_parallel": max_parallel, "canary": canary, "accepted": accepted, "soak_s": soak_s},
+        restart_command=partial(shell_command, run, undo) if run else None,
         limits=Limits(stop_after=stop_after, within_s=within_s, accepted=accepted),
         detailed_exitcode=detailed_exitcode,
     )
+
+
+def require_valid_commands(run: str | None, undo: str | None, accepted: Collection[str]) -> None:
+    """Validate `--run` and `--undo`. Raises UsageError, or Refused for a secret or a reboot."""
+    from bdops.core.command_risks import requests_reboot, require_no_secret
+
+    if undo is not None and run is None:
+        raise UsageError("--undo needs --run", hint="To undo an earlier job, run `bdops jobs undo JOB`.")
+    for option, text in (("--run", run), ("--undo", undo)):
+        if text is None:
+            continue
+        if not text.strip():
+            raise UsageError(f"{option} is empty")
+        require_no_secret(text.split(), accepted)
+        if requests_reboot([text]):
+            raise Refused(
+                f"the command of {option} seems to reboot the host, which would stop its other servers too",
+                hint="Reboot hosts with `bdops host maintain SELECTOR --reboot`.",
+                code="COMMAND_REBOOTS",
+            )
 
 
 def window_seconds(session: Session, within_s: float | None, between: str | None) -> float | None:
@@ -202,7 +258,6 @@ def window_seconds(session: Session, within_s: float | None, between: str | None
         return within_s
     from bdops.core.times import parse_window
     from bdops.core.units import format_duration
-    from bdops.errors import Refused
 
     try:
         window = parse_window(between)
@@ -258,11 +313,12 @@ def plan_and_run(
     nameless: bool = False,
     site: Site | None = None,
     ask: Callable[[], None] | None = None,
+    restart_command: Callable[[Instance], RestartCommand] | None = None,
 ) -> None:
     """Plan `targets(driver, state, instance names)` for one deployment, show the plan, confirm it, and run it.
 
     The session provides `--dry-run`, `--yes` and `--reason`. Pass `site` if it is already open, and `ask` to replace
-    the usual confirmation.
+    the usual confirmation. `restart_command` returns the command for the restart of an instance.
     """
     from contextlib import nullcontext
 
@@ -270,6 +326,7 @@ def plan_and_run(
     from bdops.cli.restart_filter import filter_instances
     from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
+    from bdops.core.restart_command import with_command
     from bdops.jobs.executor import Limits
     from bdops.jobs.planning import Part
 
@@ -278,16 +335,23 @@ def plan_and_run(
     with opening as site:
         names = filter_instances(session, selection.names, selection.deployment, only, site.pool)
         limits = limits or Limits()
+        instances = site.instances
+        commands = {name: restart_command(instances[name]) for name in names} if restart_command else {}
         if verb == "restart" and resume_if_paused(
-            session, site, command, names, limits, detailed_exitcode=detailed_exitcode
+            session, site, command, names, limits, detailed_exitcode=detailed_exitcode, commands=commands
         ):
             return
+
+        def commanded_targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
+            plain = targets(driver, state, names)
+            return [with_command(t, commands[t.instance]) if t.instance in commands else t for t in plain]
+
         part = Part(
             component=component,
             driver=site.drivers[component],
             instances=selection.deployment.instances,
             names=tuple(names),
-            targets=targets,
+            targets=commanded_targets,
             verb=verb,
             nameless=nameless,
         )

@@ -313,7 +313,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
     """Undo a job.
 
     Aborts the job if it is unfinished, reverts its settings, starts what it stopped, and moves replicas back. A
-    finished restart cannot be undone.
+    restart with `--run` is undone with its `--undo` command.
 
     Example: bdops jobs undo 20261201-180000-kafka-stop
     """
@@ -323,7 +323,7 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
     from bdops.errors import Refused, UsageError
     from bdops.jobs.executor import Limits
     from bdops.jobs.store import UNDOES
-    from bdops.jobs.undo import undoing_parts
+    from bdops.jobs.undo import commanded_steps, require_undoable, undoing_parts
 
     session = get_session(ctx)
     selected = store().find(job, "undo")
@@ -331,6 +331,10 @@ def undo(ctx: typer.Context, job: JOB, accept_risk: rolling.AcceptRisk = None) -
         hint = f"Undo its steps one by one. `bdops jobs show {quote(selected.id)} -v` lists their jobs."
         raise UsageError("a playbook cannot be undone as a whole", hint=hint)
     accepted = rolling.accepted_risks(selected.plan().components, accept_risk)
+    if commanded_steps(selected.plan(), selected.state()):
+        # A refusal must come before the job is closed, or it could be neither undone nor resumed.
+        with playbook_site(session, _adopt_inventory(session, selected.plan())) as site:
+            require_undoable(selected.plan(), selected.state(), site)
     if not selected.state().is_over and session.dry_run:
         session.say(
             f"job {selected.id} is open: it would be closed first, and its temporary settings would be restored"

@@ -5,11 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 
-from bdops.core.loss import SECRET_IN_PLAN
+from bdops.core.loss import LOSS_RULES, SECRET_IN_PLAN
 from bdops.core.redaction import redact, redact_data
 from bdops.errors import Refused
-
-SECRET_RULE = "the command line seems to have a secret, which the job's plan file would store"
 
 REBOOT = re.compile(
     r"(?<!no-)(?<!no)reboot(?!-required)(?![\w.-]*/)|(?<![\w.-])(shutdown|poweroff|halt|kexec|(tel)?init 6)(?![\w./-])"
@@ -26,7 +24,7 @@ def require_no_secret(argv: Sequence[str], accepted: Collection[str]) -> None:
     line = " ".join(argv)
     if SECRET_IN_PLAN not in accepted and (redact_data(list(argv)) != list(argv) or redact(line) != line):
         raise Refused(
-            SECRET_RULE,
+            LOSS_RULES[SECRET_IN_PLAN],
             hint=f"Read the secret from a file on the host, or add --accept-risk {SECRET_IN_PLAN}",
             code="SECRET_IN_PLAN",
         )

@@ -22,6 +22,8 @@ LOSS_RULES = {
     DATA_LOSS: "the job destroys data that cannot be recovered, and the command's name does not say so",
     LOSS_GREW: "an action would destroy more than the confirmed plan lists",
     "KEPT_SNAPSHOT_UNCONFIRMED": "prune cannot confirm that a snapshot it keeps exists, and may delete the last one",
+    "SOAK_FAILED": "a check became worse, or a restarted process exited, during the soak after the first wave",
+    SECRET_IN_PLAN: "the command line seems to have a secret, which the job's plan file would store",
 }
 """The rules of `--accept-risk` that apply to every system."""
 

@@ -168,6 +168,8 @@ class Service:
     """The path or name of `supervisorctl` on the host."""
     start: tuple[str, ...] = ()
     """With `manager: commands`, the command that starts the process."""
+    start_upgraded: tuple[str, ...] = ()
+    """The command that starts a NameNode with `-rollingUpgrade started`. `bdops hdfs upgrade` needs it."""
     stop: tuple[str, ...] = ()
     """With `manager: commands`, the command that stops the process."""
     status: tuple[str, ...] = ()
@@ -240,6 +242,16 @@ class Mute:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Hooks:
+    """Commands that a job runs on bdops' machine for each server that it stops or starts."""
+
+    before_stop: tuple[str, ...] = ()
+    """The command and its arguments, run before a server is drained and stopped. If it fails, the job pauses."""
+    after_start: tuple[str, ...] = ()
+    """The command and its arguments, run when the server is healthy again, or when the job pauses or is aborted."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Deployment:
     """One component in one cluster, with the settings of the component level.
 
@@ -253,6 +265,7 @@ class Deployment:
     checks: Mapping[str, CheckOverride] = field(default_factory=dict)
     mutes: tuple[Mute, ...] = ()
     beside: tuple[Deployment, ...] = ()
+    hooks: Hooks = Hooks()
 
     @property
     def name(self) -> str:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Literal
@@ -16,11 +17,11 @@ from typing import Any, Literal
 from bdops.core.gate import GateFacts
 from bdops.core.loss import Loss, PlannedLoss
 from bdops.core.redaction import redact
-from bdops.core.units import format_list
+from bdops.core.units import format_duration, format_list
 from bdops.core.waves import Candidate, WaveMode, plan_waves
 
-PLAN_VERSION = 2
-"""Version 2 added `losses`."""
+PLAN_VERSION = 3
+"""Version 2 added `losses`, and version 3 the commands of restarts, which an older release would skip."""
 
 SERVICE_ACTIONS = frozenset({"restart", "stop", "start"})
 """The actions that the service manager performs, for all components."""
@@ -37,6 +38,21 @@ EMPTY = "empty"
 The gate runs after it, and the planner evaluates `Driver.emptied`, because both would otherwise refuse on account of
 the data that is about to move.
 """
+
+SOAK = "soak"
+"""An action that waits, and pauses the job if a check is worse than at planning time. See `bdops.jobs.soak`."""
+
+SOAK_FAILED = "SOAK_FAILED"
+"""The rule of `--accept-risk` that lets a job continue after a failed soak."""
+
+COMMAND = "restart_command"
+"""The argument of a restart step that runs a command while the server is stopped. See `core.restart_command`."""
+
+EXEMPT = "exempt"
+"""The argument that lists the acceptable rules that the job itself triggers, such as that against a rolling upgrade."""
+
+FINISHED = "finished"
+"""The argument that tells `Driver.reversal` whether the job finished a step. Plans do not store it."""
 
 TAKEN_DOWN = "taken_down"
 """The argument of a cluster-wide step that lists the instances which its own actions stop or drain."""
@@ -218,19 +234,27 @@ def steps_in_waves(
     canary: bool = False,
     accepted: Collection[str] = (),
     first_number: int = 1,
+    hosts: Mapping[str, str] | None = None,
+    soak: Target | None = None,
 ) -> tuple[tuple[Step, ...], ...]:
-    """Turn targets into numbered steps, in waves that the facts show to be safe."""
+    """Turn targets into numbered steps, in waves that the facts show to be safe.
+
+    `hosts` has each instance's host. `soak` follows the first wave that restarts an instance.
+    """
     by_name = {t.name: t for t in targets}
     # The facts are keyed by instance name. A cluster-wide target is not in them, so it gets its own wave.
     label = {t.instance or t.name: t.name for t in targets}
     candidates = [Candidate(name=t.instance or t.name, rank=t.rank, rack=t.rack) for t in targets]
-    waves = plan_waves(candidates, facts, mode=mode, max_parallel=max_parallel, canary=canary, accepted=accepted)
+    packed = plan_waves(candidates, facts, mode=mode, max_parallel=max_parallel, canary=canary, accepted=accepted)
+    waves = [part for wave in packed for part in _one_command_per_host([by_name[label[c]] for c in wave], hosts or {})]
+    restarts = [index for index, wave in enumerate(waves) if any("restart" in target.acts for target in wave)]
+    if soak and restarts:
+        waves.insert(restarts[0] + 1, [soak])
     number = first_number
     result = []
     for wave in waves:
         steps = []
-        for candidate in wave:
-            target = by_name[label[candidate]]
+        for target in wave:
             steps.append(
                 Step(
                     id=f"{number:04}",
@@ -248,6 +272,31 @@ def steps_in_waves(
             number += 1
         result.append(tuple(steps))
     return tuple(result)
+
+
+def _one_command_per_host(wave: list[Target], hosts: Mapping[str, str]) -> list[list[Target]]:
+    """Split a wave, so that no server starts while the command for another server runs on its host."""
+    parts: list[list[Target]] = [[]]
+    count: Counter[str] = Counter()
+    for target in wave:
+        host = hosts.get(target.instance or "", target.name) if COMMAND in target.args else target.name
+        if count[host] == len(parts):
+            parts.append([])
+        parts[count[host]].append(target)
+        count[host] += 1
+    return parts
+
+
+def soak_target(seconds: float, *, expected: Collection[str] = (), rank: int = 0) -> Target:
+    """Return a SOAK step. `expected` has the codes of checks that the job itself makes worse."""
+    return Target(
+        name=SOAK,
+        acts=(SOAK,),
+        role=SOAK,
+        rank=rank,
+        note=f"wait {format_duration(seconds)}, and pause if a check becomes worse",
+        args={"seconds": seconds, "expected": sorted(expected), PAUSES: True},
+    )
 
 
 def not_undone(names: Collection[str], why: str) -> tuple[Target, ...]:

@@ -129,6 +129,7 @@ class ServiceDoc(Doc):
     config: Text | None = None
     supervisorctl: Text | None = None
     start: tuple[Text, ...] | None = None
+    start_upgraded: tuple[Text, ...] | None = None
     stop: tuple[Text, ...] | None = None
     status: tuple[Text, ...] | None = None
     pid: tuple[Text, ...] | None = None
@@ -136,6 +137,14 @@ class ServiceDoc(Doc):
     sudo: bool | None = None
 
 
+class HooksDoc(Doc):
+    """The hooks of jobs. The fields are documented in `core.model.Hooks`."""
+
+    before_stop: tuple[Text, ...] | None = None
+    after_start: tuple[Text, ...] | None = None
+
+
+HooksPart = Annotated[HooksDoc, BeforeValidator(_empty)]
 SshPart = Annotated[SshDoc, BeforeValidator(_ssh)]
 ServicePart = Annotated[ServiceDoc, BeforeValidator(_empty)]
 
@@ -277,6 +286,8 @@ class ComponentDoc(BaseModel):
     """Settings for a host, a range, or one process of a host (`node1/namenode`)."""
     service: ServicePart = ServiceDoc()
     """Overrides the cluster's service settings for this component."""
+    hooks: HooksPart = HooksDoc()
+    """Overrides the cluster's hooks for this component."""
     vars: Vars = {}
     """Variables for this component."""
     checks: Checks = {}
@@ -294,6 +305,8 @@ class ClusterDoc(Doc):
     """How its hosts are reached."""
     service: ServicePart = ServiceDoc()
     """How its processes are started and stopped."""
+    hooks: HooksPart = HooksDoc()
+    """Commands that run on bdops' machine before a job stops a server, and after its start."""
     vars: Vars = {}
     """Free variables, inherited down to the instances."""
     hosts: Annotated[dict[str, Annotated[HostDoc, BeforeValidator(_empty)]], Field(min_length=1)]

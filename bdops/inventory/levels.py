@@ -16,7 +16,7 @@ from bdops.inventory.origins import Layer
 from bdops.inventory.placement import Path, Scope
 from bdops.inventory.problems import spelling_hint
 
-FILLED = ("unit", "config", "start", "stop", "status", "pid", "files")
+FILLED = ("unit", "config", "start", "start_upgraded", "stop", "status", "pid", "files")
 """The service fields in which placeholders such as {host} are substituted."""
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")

@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.core.model import WORK_DIR, CheckOverride, Cluster, Deployment, Host, Instance, Mute, Ssh
+from bdops.core.model import WORK_DIR, CheckOverride, Cluster, Deployment, Hooks, Host, Instance, Mute, Ssh
 from bdops.errors import ConfigError
 from bdops.inventory import documents
 from bdops.inventory.components import ComponentResolver
@@ -66,6 +66,7 @@ def resolve_cluster(
                 settings=level,
                 checks={**checks, **check_overrides(part.checks)},
                 mutes=(*mutes, *(_mute(mute) for mute in part.mutes)),
+                hooks=Hooks(**set_fields(doc.hooks) | set_fields(part.hooks)),
             )
         )
     origins.layers[name] = {

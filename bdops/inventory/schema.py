@@ -14,12 +14,13 @@ from typing import Any
 from pydantic import BaseModel, TypeAdapter
 
 from bdops.core.field_docs import field_docstrings
-from bdops.core.model import WORK_DIR, Service, Ssh
+from bdops.core.model import WORK_DIR, Hooks, Service, Ssh
 from bdops.inventory import documents
 from bdops.inventory.documents import (
     ClusterDoc,
     ComponentDoc,
     FileDoc,
+    HooksDoc,
     HostDoc,
     InstanceDoc,
     PlacedDoc,
@@ -30,7 +31,7 @@ from bdops.inventory.documents import (
 from bdops.plugin.component import ComponentSettings
 
 _REF = "#/$defs/{model}"
-_RESULTS: Mapping[type[BaseModel], type] = {SshDoc: Ssh, ServiceDoc: Service}
+_RESULTS: Mapping[type[BaseModel], type] = {SshDoc: Ssh, ServiceDoc: Service, HooksDoc: Hooks}
 """Sections whose fields are all optional take their descriptions and defaults from the resolved class."""
 
 

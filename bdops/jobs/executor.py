@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from bdops.core.gate import Permission, evaluate
-from bdops.core.plan import Phase, Step
+from bdops.core.plan import SOAK, Phase, Step
 from bdops.core.shell import quote
 from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
@@ -194,6 +194,9 @@ def _run_each_wave(
         if later:
             waves.insert(_position_after_peers(later, waves), later)
         if not wave:
+            if later and SOAK in waves[0][0].acts:
+                # The whole first wave was deferred, so the soak follows the next one.
+                waves.insert(1, waves.pop(0))
             continue
         now, rest = _narrow(run, wave if allowed is None else wave[:allowed])
         if reason := _reason_to_pause(run, now, allowed, window, history):
@@ -205,7 +208,7 @@ def _run_each_wave(
         for step in now:
             streak.add(step, worked=step.id not in failed)
         if allowed is not None:
-            allowed -= len(now)
+            allowed -= sum(SOAK not in step.acts for step in now)
     return None
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from statistics import median
 
-from bdops.core.plan import Plan, Step
+from bdops.core.plan import SOAK, Plan, Step
 from bdops.jobs.state import JobState
 
 UNMEASURED_S = 120.0
@@ -69,5 +69,7 @@ def measured_s(
 
 
 def _step_s(step: Step, current: Mapping[Kind, list[float]], history: Mapping[Kind, list[float]]) -> float:
+    if SOAK in step.acts:
+        return float(step.args["seconds"])
     seconds = measured_s(kind(step), current, history)
     return UNMEASURED_S if seconds is None else seconds

@@ -19,12 +19,12 @@ from bdops.errors import ConfigError, OperationFailed
 Event = Mapping[str, Any]
 """A journal entry. `n` counts from 1, `at` is UTC in ISO 8601, and the other keys depend on the kind in `event`."""
 
-JOURNAL_VERSION = 1
+JOURNAL_VERSION = 2
 """Each `started` event has it; an event without `version` is of version 1. A new kind of event needs a new version."""
 EVENT_KINDS = frozenset({
     "started", "paused", "aborted", "done", "wave_started", "deferred", "step_started", "step_done", "step_failed",
     "reopened", "child", "gate_passed", "act_announced", "act_ended", "verified", "said", "log_fetched", "borrowed",
-    "given_back", "kept", "restored",
+    "given_back", "kept", "restored", "rollback_started", "rolled_back",
 })  # fmt: skip
 
 _MESSAGES = frozenset({"text", "lines", "message", "hint", "why", "where", "command"})

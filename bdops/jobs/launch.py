@@ -12,13 +12,15 @@ from typing import Any
 
 from bdops.core.model import Cluster, Deployment, Instance
 from bdops.core.plan import Plan, Step
+from bdops.core.restart_command import command_of, shown_actions
 from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused, StateUnknown, Unreachable
-from bdops.jobs import forecast
+from bdops.jobs import commands, forecast
 from bdops.jobs.control import ChildControl, Control
 from bdops.jobs.executor import Limits, Outcome, execute
+from bdops.jobs.hooks import HOOK
 from bdops.jobs.journal import JOURNAL_VERSION, Event, Journal
 from bdops.jobs.lease import InheritedLease, Lease, NoLease, format_owner
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
@@ -150,6 +152,7 @@ def open_run(
                 drivers=site.drivers,
                 instances=site.instances,
                 control=control,
+                deployments={d.component: d for d in site.deployments},
                 waiting=listener.waiting,
             )
             run.note("started", by=by, plan=plan.digest, version=JOURNAL_VERSION)
@@ -231,8 +234,10 @@ def _settle_actions(run: Run, step: Step) -> None:
     try:
         if step.instance and step.instance not in run.instances:
             raise Unreachable(f"{step.instance} is no longer in the inventory")
-        for action in step.acts:
+        for action in shown_actions(step):
             settle(run, step, action)
+        if command_of(step):
+            commands.settle(run, step)
     except Unreachable as e:
         text = f"could not clean up the host: {e.message}. Run `bdops doctor` when the host is back"
         run.note("said", step=step.id, text=text)
@@ -253,7 +258,7 @@ def _close(run: Run) -> Outcome:
         )
         run.note("paused", why=error.message, code=error.code)
         return Outcome(exit_code=ExitCode.FAILED, error=error, left=tuple(left))
-    for entry in run.state.kept:
+    for entry in (entry for entry in run.state.kept if entry.override.key != HOOK):
         setting = f"{entry.override.object} {entry.override.key}"
         text = (
             f"this step is done, so its change of {setting} stays. Revert it with `bdops jobs undo {quote(run.job_id)}`"

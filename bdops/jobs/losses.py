@@ -8,7 +8,7 @@ from typing import Any
 
 from bdops.core.gate import GateResult, Permission, Reason, gate_result
 from bdops.core.loss import LOSS_GREW, Destroys, Loss, LossQuery, PlannedLoss, describe_amount, describe_loss
-from bdops.core.plan import GATE, SERVICE_ACTIONS, Plan, Step
+from bdops.core.plan import GATE, SERVICE_ACTIONS, SOAK, Plan, Step
 from bdops.plugin.driver import Driver
 
 
@@ -16,7 +16,7 @@ def measure(driver: Driver[Any], action: str, query: LossQuery) -> tuple[Loss, .
     """Return what the action would destroy now. An action without a declaration is a bug, and never runs."""
     effects = driver.effects()
     if action not in effects:
-        if action == GATE or action in SERVICE_ACTIONS:
+        if action in (GATE, SOAK) or action in SERVICE_ACTIONS:
             return ()
         raise AssertionError(f"the action {action} of {driver.component} does not declare what it destroys")
     effect = effects[action]

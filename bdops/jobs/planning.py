@@ -12,8 +12,9 @@ from typing import Any
 
 from bdops.core.gate import GateFacts, GateResult, Permission, Reason, describe, evaluate
 from bdops.core.model import Deployment, Instance, SecretRef
-from bdops.core.plan import EMPTY, SERVICE_ACTIONS, Plan, Step, Target, steps_in_waves
+from bdops.core.plan import EMPTY, EXEMPT, SERVICE_ACTIONS, SOAK, Plan, Step, Target, soak_target, steps_in_waves
 from bdops.core.redaction import redact
+from bdops.core.restart_command import command_of
 from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_list, plural
@@ -56,6 +57,9 @@ class Options:
     by: str = ""
     inventory: str = ""
     beside: bool = False
+    soak_s: float | None = None
+    soak_expects: tuple[str, ...] = ()
+    """The codes of checks that the job itself makes worse, which its soak ignores."""
 
 
 Targets = Callable[[Driver[Any], Any, Collection[str]], Sequence[Target]]
@@ -102,6 +106,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         draft.add(part)
     for name in _touched(draft.steps):
         service_of(draft.instances[name])
+    _require_commands_can_run(draft)
     waits, accepted = _decide(_cluster_results(draft, pool), draft.down)
     processes = _processes(pool, draft.instances, draft.steps)
     accepted += _decide(_host_results(draft, processes), draft.down)[1]
@@ -121,7 +126,7 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
         processes=processes,
         baseline={component: reading.baseline for component, reading in draft.readings.items()},
         down=tuple(sorted(draft.down)),
-        accepted=options.accepted,
+        accepted=draft.options.accepted,
         consequences=tuple(map(redact, draft.consequences)),
         losses=losses,
         options={"inventory": options.inventory, "mode": options.mode, **({"beside": True} if options.beside else {})},
@@ -134,6 +139,25 @@ def _require_ssh(parts: Sequence[Part]) -> None:
     for instance in (i for part in parts if part.verb for i in part.instances if i.name in part.names):
         if instance.host.ssh.none:
             service_of(instance)
+
+
+def _require_commands_can_run(draft: _Draft) -> None:
+    for step in draft.steps:
+        if step.instance is None or (command := command_of(step)) is None:
+            continue
+        instance = draft.instances[step.instance]
+        if instance.host.ssh.none:
+            raise Refused(
+                f"no command can run on the host of {instance.name}, because it has `ssh: none`",
+                hint="Change the image or the files with the tool that owns them, then run a plain restart.",
+                code="COMMAND_NEEDS_SSH",
+            )
+        if command.start_upgraded and not service_of(instance).start_upgraded:
+            raise Refused(
+                f"the service of {instance.name} has no `start_upgraded` in the inventory",
+                hint="Add a command that starts the NameNode with `-rollingUpgrade started`.",
+                code="NO_START_UPGRADED",
+            )
 
 
 class _Draft:
@@ -162,6 +186,8 @@ class _Draft:
             self.readings[part.component] = _settled_reading(part, stopping, options.accepted)
         reading = self.readings[part.component]
         targets = part.targets(part.driver, reading.state, part.names)
+        exempt = (rule for target in targets for rule in target.args.get(EXEMPT, ()))
+        options = self.options = replace(options, accepted=tuple(dict.fromkeys((*options.accepted, *exempt))))
         verb, names = part.verb, part.names
         if emptied := tuple(t.instance for t in targets if t.instance and EMPTY in t.acts):
             verb, names = "stop", self.together.setdefault(part.component, emptied)
@@ -177,11 +203,18 @@ class _Draft:
             canary=options.canary,
             accepted=options.accepted,
             first_number=len(self.steps) + 1,
+            hosts={instance.name: instance.host.name for instance in part.instances},
+            soak=self._soak(),
         )
         self.waves += waves
         self.steps += (step for wave in waves for step in wave)
         if verb and targets:
             self.consequences += part.driver.consequences(reading.state, names, verb)
+
+    def _soak(self) -> Target | None:
+        if not self.options.soak_s or any(SOAK in step.acts for step in self.steps):
+            return None
+        return soak_target(self.options.soak_s, expected=self.options.soak_expects)
 
     def note_skipped(self, results: Sequence[tuple[Step, GateResult]]) -> None:
         self.consequences += (f"a step will be refused: {describe(result.reasons[0])}" for _, result in results)

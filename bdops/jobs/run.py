@@ -9,12 +9,13 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Protocol, runtime_checkable
 
-from bdops.core.model import Instance
+from bdops.core.model import Deployment, Hooks, Instance
 from bdops.core.plan import Plan, Step
 from bdops.errors import BdopsError, OperationFailed
 from bdops.jobs.control import Control, Deadline, Paused
 from bdops.jobs.expected_alerts import expected_alerts
 from bdops.jobs.feed import Feed
+from bdops.jobs.hooks import HOOK, run_hook
 from bdops.jobs.journal import Event, Journal
 from bdops.jobs.lease import Lease
 from bdops.jobs.state import JobState, OverrideEntry
@@ -48,6 +49,8 @@ class Run:
     drivers: Mapping[str, Driver[Any]]
     instances: Mapping[str, Instance]
     control: Control
+    deployments: Mapping[str, Deployment] = field(default_factory=dict)
+    """The deployments by component."""
     waiting: Waiting = lambda step, what: None
     feeds: dict[str, Feed] = field(default_factory=dict)
     in_flight: dict[str, Step] = field(default_factory=dict)
@@ -79,6 +82,23 @@ class Run:
         if event in _CHANGES_WORK:
             self.lease.publish()
         return entry
+
+    def announce(self, step: Step, action: str, *, anew: bool = False) -> int:
+        """Journal an action that is about to run, and return its attempt number. Raises if the job must not act."""
+        self.lease.check()
+        self.control.check()
+        attempt = self.state.step(step.id).attempts.get(action, 0) + 1
+        self.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if anew else {}))
+        return attempt
+
+    def hooks(self, component: str) -> Hooks:
+        return self.deployments[component].hooks if component in self.deployments else Hooks()
+
+    def call_hook(self, name: str, component: str, instance: str) -> None:
+        """Run one of the inventory's hooks for an instance. Raises OperationFailed (HOOK_FAILED)."""
+        if (argv := getattr(self.hooks(component), name)) and instance in self.instances:
+            timeout_s = self.drivers[component].rules.act_timeout_s
+            run_hook(name, argv, self.instances[instance], self.job_id, timeout_s=timeout_s)
 
     def baseline(self, component: str) -> Mapping[str, Any]:
         return self.plan.baseline.get(component, {})
@@ -141,7 +161,11 @@ class Run:
     def restore(self, entry: OverrideEntry) -> None:
         """Restore a setting and journal the result. Raises BdopsError if the server rejects it."""
         override = entry.override
-        gone = self.drivers[override.component].restore(override)
+        gone = None
+        if override.key == HOOK:
+            self.call_hook("after_start", override.component, override.object)
+        else:
+            gone = self.drivers[override.component].restore(override)
         self.note(
             "restored",
             component=override.component,

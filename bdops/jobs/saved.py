@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from bdops.core.gate import Permission, Reason, describe, evaluate
-from bdops.core.plan import EMPTY, GATE, Plan, Step, dump_plan, load_plan
+from bdops.core.plan import EMPTY, GATE, SOAK, Plan, Step, dump_plan, load_plan
 from bdops.core.redaction import redact_data
 from bdops.core.review import Review
 from bdops.core.shell import quote
@@ -176,7 +176,7 @@ def revalidate(plan: Plan, site: Site, *, unchecked: bool = False) -> Plan:
         outdated = driver.outdated(state, steps)
         changes += [text for texts in outdated.values() for text in texts]
         changes += new_reasons(_current_reasons(plan, component, driver, state), (*review.waits, *review.accepted))
-        unverifiable += [s for s in steps if not (s.instance or GATE in s.acts or s.id in outdated)]
+        unverifiable += [s for s in steps if not (s.instance or {GATE, SOAK} & {*s.acts} or s.id in outdated)]
         baseline[component] = driver.baseline(state)
     _refuse(changes, "the cluster")
     _require_checked(unverifiable, accepted=unchecked)

@@ -18,7 +18,7 @@ class StepState:
     """A step's progress. `attempts` counts each action's announcements, and `verified` has the finished actions.
 
     `begun_at` is each action's first announcement, and is reset when its override is restored. `child` is the ID of a
-    playbook step's newest child job.
+    playbook step's newest child job. `rollback` is the `rollback_started` event of a rollback that is under way.
     """
 
     attempts: dict[str, int] = field(default_factory=dict)
@@ -31,6 +31,8 @@ class StepState:
     failure: str | None = None
     seconds: float | None = None
     child: str | None = None
+    has_failed: bool = False
+    rollback: Mapping[str, Any] | None = None
 
 
 @dataclass(slots=True)
@@ -60,6 +62,8 @@ class JobState:
     by: str | None = None
     stopped: set[str] = field(default_factory=set)
     """The instances that this job has deliberately left stopped."""
+    commands: set[str] = field(default_factory=set)
+    """The keys of the restart commands that have succeeded, and were not rolled back."""
     steps: dict[str, StepState] = field(default_factory=dict)
     ledger: dict[tuple[str, str, str], OverrideEntry] = field(default_factory=dict)
 
@@ -86,14 +90,16 @@ class JobState:
     @property
     def has_acted(self) -> bool:
         """Whether any action was announced, so that something may have changed."""
-        return any(step.attempts for step in self.steps.values()) or bool(self.ledger)
+        return any(step.attempts or step.rollback for step in self.steps.values()) or bool(self.ledger)
 
     def apply(self, event: Mapping[str, Any]) -> None:
         """Apply one event. Kinds that do not affect the state are ignored."""
         kind = event["event"]
         if "step" in event:
             self._apply_to_step(kind, event)
-        if kind == "started":
+        if kind in ("verified", "rollback_started", "rolled_back"):
+            self._apply_to_commands(kind, event)
+        elif kind == "started":
             self.status = "running"
             self.runs += 1
             self.by = event["by"]
@@ -139,11 +145,21 @@ class JobState:
             else:
                 self.stopped.discard(event.get("instance", ""))
         elif kind == "step_failed":
-            step.failure = event["message"]
+            step.failure, step.has_failed = event["message"], True
         elif kind == "child":
             step.child = event["job"]
         elif kind == "reopened":
             self.steps[event["step"]] = StepState()
+
+    def _apply_to_commands(self, kind: str, event: Mapping[str, Any]) -> None:
+        if kind == "rollback_started":
+            self.steps[event["step"]] = StepState(started=True, rollback=event)
+            self.commands.discard(event["key"])
+        elif kind == "rolled_back":
+            self.steps[event["step"]] = StepState()
+            self.commands.discard(event["key"])
+        elif "key" in event:
+            self.commands.add(event["key"])
 
     def _record_override(self, event: Mapping[str, Any]) -> None:
         key = _key(event)

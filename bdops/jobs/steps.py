@@ -10,13 +10,17 @@ from typing import Any
 from bdops.core import gate
 from bdops.core.gate import GateResult, Permission, describe, evaluate
 from bdops.core.loss import LOSS_GREW, LossQuery
-from bdops.core.plan import EMPTY, GATE, SERVICE_ACTIONS, TAKES_DOWN, Step
+from bdops.core.model import Hooks
+from bdops.core.plan import EMPTY, GATE, SERVICE_ACTIONS, SOAK, TAKES_DOWN, Step
+from bdops.core.restart_command import RUN, RestartCommand, command_of, rollback_step
 from bdops.core.shell import quote
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused
-from bdops.jobs import losses
+from bdops.jobs import commands, losses
 from bdops.jobs.control import Deadline
+from bdops.jobs.hooks import HOOK
 from bdops.jobs.run import Context, Run
+from bdops.jobs.soak import soak
 from bdops.jobs.start_failure import cause_of_failure, lines_since
 from bdops.jobs.stop_checks import check_next_start, check_stop_timeout, startup_warnings
 from bdops.plugin.driver import DONE, Progress, RestartRules, pending
@@ -33,6 +37,9 @@ FRESH_FOR_S = 3.0
 ENDED_FOR_S = 15.0
 """A process that the service manager reports as ended for this long will not be restarted automatically."""
 LOG_LINES, SHOWN_LOG_LINES = 400, 20
+ENGINE_ACTIONS = SERVICE_ACTIONS | {GATE, SOAK}
+NO_ROLLBACK_CODES = frozenset({"ACT_TIMEOUT", "LEASE_LOST", "JOURNAL_UNWRITABLE", "HOOK_FAILED"})
+"""After these errors a command is still running, or the change is not the cause."""
 
 
 class GateRefused(Refused):
@@ -67,6 +74,12 @@ class LossRefused(GateRefused):
         self.message = f"{step.name} stopped before an unconfirmed loss: {describe(answer.reasons[0])}{more}"
 
 
+class NotBack(OperationFailed):
+    """A server is not healthy in time after an action. `cause` is a line of its log."""
+
+    cause = ""
+
+
 class Disturbed(BdopsError):
     """An instance outside the current steps went down, so the job stops no further instances."""
 
@@ -77,35 +90,17 @@ class Disturbed(BdopsError):
 def run_step(run: Run, step: Step) -> None:
     """Run or resume a step. Raises BdopsError on failure, and ExitRequested if the job must exit."""
     began = time.monotonic()
-    driver = run.drivers[step.component]
     run.note("step_started", step=step.id, name=step.name, instance=step.instance)
-    for index, action in enumerate(step.acts):
-        if action == GATE:
-            pass_gate(run, step, action, driver.rules)
-            continue
-        if (
-            action in run.state.step(step.id).verified
-            and action not in SERVICE_ACTIONS
-            and not _needs_new_drain(run, step, action)
-        ):
-            continue
-        already = _is_done(run, step, action)
-        if already:
-            settle(run, step, action)
-        else:
-            if index <= step.last_gated and action != EMPTY:
-                _pass_gate_and_files(run, step, action)
-            if action in TAKES_DOWN and step.stop_takes_s:
-                _require_stop_timeout(run, step)
-            if action in TAKES_DOWN:
-                _repeat_undone_actions(run, step, step.acts[:index])
-            _perform(
-                run, step, action, restart=action in run.state.step(step.id).attempts and _is_undone(run, step, action)
-            )
-        # A new process shows that the action ran, but not that the server is healthy.
-        if not already or action in SERVICE_ACTIONS:
-            _wait_until_done(run, step, action, driver.rules)
-        run.note("verified", step=step.id, act=action, already=already)
+    if not run.state.step(step.id).rollback:
+        try:
+            _run_actions(run, step)
+        except OperationFailed as e:
+            if not _can_roll_back(run, step, e):
+                raise
+            _begin_rollback(run, step, e)
+    if run.state.step(step.id).rollback:
+        raise _roll_back(run, step)
+    _call_after_start(run, step)
     run.note(
         "step_done",
         step=step.id,
@@ -115,13 +110,151 @@ def run_step(run: Run, step: Step) -> None:
     )
 
 
+def _run_actions(run: Run, step: Step) -> None:
+    for index, action in enumerate(step.acts):
+        if action == GATE:
+            pass_gate(run, step, action, run.drivers[step.component].rules)
+        elif action == SOAK:
+            soak(run, step)
+        elif action == "restart" and (command := command_of(step)):
+            _restart_with_command(run, step, command)
+        elif (
+            action not in run.state.step(step.id).verified
+            or action in SERVICE_ACTIONS
+            or _needs_new_drain(run, step, action)
+        ):
+            _run_action(run, step, index)
+
+
+def _run_action(run: Run, step: Step, index: int) -> None:
+    action = step.acts[index]
+    already = _is_done(run, step, action)
+    if already:
+        settle(run, step, action)
+    else:
+        _prepare(run, step, index)
+        is_retry = action in run.state.step(step.id).attempts
+        _perform(run, step, action, restart=is_retry and _is_undone(run, step, action))
+    # A new process shows that the action ran, but not that the server is healthy.
+    if not already or action in SERVICE_ACTIONS:
+        _wait_until_done(run, step, action, run.drivers[step.component].rules)
+    run.note("verified", step=step.id, act=action, already=already)
+
+
+def _prepare(run: Run, step: Step, index: int) -> None:
+    """Pass the safety checks for an action that stops a server, or that comes before its stop."""
+    action = step.acts[index]
+    if index <= step.last_gated and action != EMPTY:
+        _pass_gate_and_files(run, step, action)
+        if _call_before_stop(run, step):
+            pass_gate(run, step, action, run.drivers[step.component].rules)
+    if action in TAKES_DOWN:
+        if step.stop_takes_s:
+            _require_stop_timeout(run, step)
+        _repeat_undone_actions(run, step, step.acts[:index])
+
+
+def _restart_with_command(run: Run, step: Step, command: RestartCommand) -> None:
+    """Stop the server, run the command, start the server and verify it."""
+    rules = run.drivers[step.component].rules
+    if RUN not in run.state.step(step.id).verified:
+        settle(run, step, "stop")
+        if not commands.has_begun(run, step) and not _is_done(run, step, "stop"):
+            if not _is_down_in_rollback(run, step):
+                _prepare(run, step, step.acts.index("restart"))
+            _perform(run, step, "stop", restart=False)
+            _wait_until_done(run, step, "stop", rules)
+        commands.run_command(run, step, command)
+    commands.forget(run, step)
+    settle(run, step, "start")
+    # A package's scripts may have started the server.
+    if not _is_done(run, step, "start"):
+        _perform(run, step, "start", restart=False)
+    _wait_until_done(run, step, "restart", rules)
+    run.note("verified", step=step.id, act="restart", already=False)
+
+
+def _can_roll_back(run: Run, step: Step, error: OperationFailed) -> bool:
+    """Return whether the step has an undo command, and failed in or after its own command."""
+    command, progress = command_of(step), run.state.step(step.id)
+    has_run = RUN in progress.attempts or RUN in progress.verified
+    return bool(command and command.undo) and has_run and error.code not in NO_ROLLBACK_CODES
+
+
+def _begin_rollback(run: Run, step: Step, error: OperationFailed) -> None:
+    commands.forget(run, step)
+    message = f"{error.message}. Its log shows: {error.cause}" if isinstance(error, NotBack) else error.message
+    run.note("rollback_started", step=step.id, key=commands.key(run, step), code=error.code, message=message)
+
+
+def _roll_back(run: Run, step: Step) -> BdopsError:
+    """Restart the server with the undo command, and return the error that pauses the job.
+
+    The step is then new again, so a resumed job repeats it from its first action.
+    """
+    failure, undoing = run.state.step(step.id).rollback, rollback_step(step)
+    assert failure is not None
+    if RUN in run.state.step(step.id).attempts or _is_down_in_rollback(run, step):
+        # A server that is down has nothing to hand over.
+        undoing = replace(undoing, acts=undoing.acts[undoing.acts.index("restart") :])
+    try:
+        _run_actions(run, undoing)
+    except OperationFailed as e:
+        e.message = f"the rollback failed: {e.message}. It began because {failure['message']}"
+        raise
+    run.note("rolled_back", step=step.id, key=commands.key(run, undoing))
+    job = quote(run.job_id)
+    return OperationFailed(
+        f"{step.name} was rolled back and is healthy. The change failed: {failure['message']}",
+        where=step.name,
+        hint=f"Fix the cause and run `bdops jobs resume {job}`, or undo the whole job with `bdops jobs undo {job}`.",
+        code=failure["code"],
+    )
+
+
+def _is_down_in_rollback(run: Run, step: Step) -> bool:
+    """Return whether a rollback concerns a server that does not serve. Stopping it needs no gate."""
+    if not run.state.step(step.id).rollback:
+        return False
+    driver = run.drivers[step.component]
+    return _is_done(run, step, "stop") or step.instance in driver.down(run.feeds[step.component].read())
+
+
+def _call_before_stop(run: Run, step: Step) -> bool:
+    """Record the hooks in the ledger and call the first, unless that is done. Return whether a command ran."""
+    hooks = run.hooks(step.component)
+    if step.instance is None or hooks == Hooks():
+        return False
+    if run.active_entry(step.component, step.instance, HOOK) and HOOK in run.state.step(step.id).verified:
+        return False
+    run.record_override(step, step.instance, HOOK, previous=None, value="before_stop")
+    run.call_hook("before_stop", step.component, step.instance)
+    run.note("verified", step=step.id, act=HOOK, already=False)
+    return bool(hooks.before_stop)
+
+
+def _call_after_start(run: Run, step: Step) -> None:
+    """Call the hook for a server that is healthy again. For one that stays stopped, the job that starts it does."""
+    if step.instance is None or SERVICE_ACTIONS.isdisjoint(step.acts):
+        return
+    if "stop" in step.acts:
+        if not any(s.instance == step.instance and "start" in s.acts for s in run.plan.steps):
+            run.keep(step, step.instance, HOOK)
+    elif entry := run.active_entry(step.component, step.instance, HOOK):
+        run.restore(entry)
+    else:
+        run.call_hook("after_start", step.component, step.instance)
+
+
 def _require_confirmed_losses(run: Run, step: Step, action: str) -> None:
     """Measure the action's losses again. Raises LossRefused unless the confirmed plan covers them."""
     query = LossQuery(
         step, run.plan.steps, begun=action in run.state.step(step.id).attempts, accepted=run.plan.accepted
     )
-    measured = losses.measure(run.drivers[step.component], action, query)
-    answer = losses.evaluate_action(run.plan, step, action, measured)
+    # The plan lists the losses of a command's stop and start under its restart.
+    planned = "restart" if action in SERVICE_ACTIONS and command_of(step) else action
+    measured = losses.measure(run.drivers[step.component], planned if action == "stop" else action, query)
+    answer = losses.evaluate_action(run.plan, step, planned, measured)
     if answer.reasons:
         raise LossRefused(step, answer)
     for reason in answer.accepted:
@@ -138,9 +271,7 @@ def _needs_new_drain(run: Run, step: Step, action: str) -> bool:
 
 
 def _is_undone(run: Run, step: Step, action: str) -> bool:
-    undone = (
-        None if action == GATE or action in SERVICE_ACTIONS else run.drivers[step.component].action(step, action).undone
-    )
+    undone = None if action in ENGINE_ACTIONS else run.drivers[step.component].action(step, action).undone
     return undone is not None and undone(step)
 
 
@@ -261,20 +392,18 @@ def _perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
     """Journal an action, then perform it. A service action that is still on the host is adopted by its ID."""
     driver = run.drivers[step.component]
     _require_confirmed_losses(run, step, action)
-    run.lease.check()
-    run.control.check()
-    attempt = run.state.step(step.id).attempts.get(action, 0) + 1
-    run.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if restart else {}))
+    attempt = run.announce(step, action, anew=restart)
     timeout_s = _action_timeout_s(run, step, action)
     action_id = _action_id(run, step, action)
     if action in SERVICE_ACTIONS:
         assert step.instance is not None
         if action != "stop":
             run.log_before[step.id] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES)
+        command = command_of(step)
         services.run_service_action(
             run.pool,
             run.instances[step.instance],
-            action,
+            services.START_UPGRADED if action == "start" and command and command.start_upgraded else action,
             action_id,
             timeout_s=timeout_s,
             say=lambda text: run.waiting(step, text),
@@ -311,7 +440,7 @@ def _server_progress(run: Run, step: Step, action: str) -> tuple[Progress, Any]:
 def abandon(run: Run, step: Step) -> None:
     """Cancel the remaining work of a half-done step, and journal what remains. Raises BdopsError."""
     for name in step.acts:
-        if name == GATE or name in SERVICE_ACTIONS:
+        if name in ENGINE_ACTIONS:
             continue
         cancel = run.drivers[step.component].action(step, name).abandon
         if cancel and (remains := cancel(step)):
@@ -351,7 +480,8 @@ def _wait_until_done(run: Run, step: Step, action: str, rules: RestartRules) -> 
     """
     deadline = Deadline(rules.verify_timeout_s)
     # An action that prepares a service action needs only one good poll, because a gate follows it.
-    prepares = any(later in SERVICE_ACTIONS for later in step.acts[step.acts.index(action) + 1 :])
+    later = step.acts[step.acts.index(action) + 1 :] if action in step.acts else ()
+    prepares = not SERVICE_ACTIONS.isdisjoint(later)
     verification = _Verification(run, step, action, rules.stable_reads if step.instance and not prepares else 1)
     ended_at: float | None = None
     while True:
@@ -430,13 +560,14 @@ def _verification_failure(run: Run, step: Step, action: str, progress: Progress,
     """Return the error for a failed verification, and journal the last lines of the server's log."""
     log: Sequence[str] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES) if step.instance else ()
     log = lines_since(run.log_before.get(step.id, ()), log)
-    error = OperationFailed(
+    cause = cause_of_failure(log)
+    error = NotBack(
         f"{step.name} is not back {format_duration(deadline.passed_s)} after its {action}; "
         f"still waiting for {progress.waiting_for}",
         where=step.name,
-        hint=f"Fix the server, then run `bdops jobs resume {quote(run.job_id)}`. Its log shows: "
-        f"{cause_of_failure(log)}",
+        hint=f"Fix the server, then run `bdops jobs resume {quote(run.job_id)}`. Its log shows: {cause}",
         code="NOT_BACK",
     )
+    error.cause = cause
     run.note("log_fetched", step=step.id, lines=list(log[-SHOWN_LOG_LINES:]))
     return error

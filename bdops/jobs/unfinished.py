@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass, replace
 
 from bdops.core.plan import Plan
+from bdops.core.restart_command import RestartCommand, command_of
 from bdops.core.units import format_list, plural
 from bdops.errors import BdopsError
 from bdops.jobs.journal import Journal
@@ -28,6 +29,10 @@ class Unfinished:
     def instances(self) -> frozenset[str]:
         """The instances of all steps, finished or not."""
         return frozenset(s.instance for s in self.plan.steps if s.instance)
+
+    @property
+    def restart_commands(self) -> dict[str, RestartCommand]:
+        return {s.instance: command for s in self.plan.steps if s.instance and (command := command_of(s))}
 
     @property
     def done(self) -> tuple[str, ...]:
@@ -62,9 +67,15 @@ def unfinished_jobs(store: JobStore, cluster: str) -> tuple[Unfinished, ...]:
     return tuple(jobs)
 
 
-def same_work(jobs: Sequence[Unfinished], command: str, instances: Collection[str]) -> Unfinished | None:
-    """Return the newest job with the same command and instances."""
-    return next((u for u in jobs if u.plan.command == command and u.instances == frozenset(instances)), None)
+def same_work(
+    jobs: Sequence[Unfinished],
+    command: str,
+    instances: Collection[str],
+    restart_commands: Mapping[str, RestartCommand] | None = None,
+) -> Unfinished | None:
+    """Return the newest job with the same command and instances, and the same restart command for each instance."""
+    wanted = command, frozenset(instances), restart_commands or {}
+    return next((u for u in jobs if (u.plan.command, u.instances, u.restart_commands) == wanted), None)
 
 
 def replaced_by(jobs: Sequence[Unfinished], plan: Plan) -> list[Unfinished]:

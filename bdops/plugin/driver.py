@@ -341,6 +341,10 @@ class Driver(Protocol[S]):
         """Return the targets that undo these steps, apart from starting stopped instances. See `plan.not_undone`."""
         ...
 
+    def require_undoable(self, state: S, steps: Sequence[Step]) -> None:
+        """Raise Refused if the restart commands of these steps must not be undone, as after a finalized upgrade."""
+        ...
+
     def outdated(self, state: S, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         """Describe, by step ID, what has changed since a saved plan was made. An empty list means no change.
 
@@ -436,6 +440,9 @@ class BaseDriver:
 
     def reversal(self, state: Any, steps: Sequence[Step]) -> tuple[Target, ...]:
         return ()
+
+    def require_undoable(self, state: Any, steps: Sequence[Step]) -> None:
+        return None
 
     def outdated(self, state: Any, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
         return {}

@@ -183,6 +183,7 @@ class JobProgress:
             return f"{kind}: {event['why']}"
         lines = {
             "step_failed": lambda: f"{name}: failed",
+            "rollback_started": lambda: f"{name}: rolling back: {_brief(event['message'], MAX_MESSAGE)}",
             "deferred": lambda: f"{name}: deferred: {event['why']}",
             "log_fetched": lambda: "\n".join(f"  | {line}" for line in event["lines"]),
         }

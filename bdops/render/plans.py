@@ -8,8 +8,9 @@ from typing import Any
 
 from bdops.core.gate import Reason, describe
 from bdops.core.loss import describe_amount, describe_loss
-from bdops.core.plan import GATE, SERVICE_ACTIONS, Plan, Step
+from bdops.core.plan import COMMAND, GATE, SERVICE_ACTIONS, Plan, Step
 from bdops.core.report import Column, Report, Table
+from bdops.core.restart_command import shown_actions
 from bdops.core.review import Review
 from bdops.core.step_arguments import from_json
 from bdops.core.units import format_duration, format_list, plural
@@ -86,6 +87,8 @@ def _data_risks(plan: Plan, review: Review) -> list[str]:
         return [f"{len(losses)} losses, listed below, of which {permanent} cannot be undone"]
     if review.loss:
         return [review.loss.rstrip(".")]
+    if any(COMMAND in step.args for step in plan.steps):
+        return ["no measured data loss, but the effects of the command are not measured"]
     if not {"playbook", "host"}.isdisjoint(plan.components):
         # Arbitrary commands and steps that are planned late have no measured losses.
         return ["no measured data loss, but host commands and steps that are planned later are not measured"]
@@ -103,7 +106,14 @@ def expected_duration(review: Review) -> tuple[float | None, str]:
 
 def _waves_table(plan: Plan) -> Table:
     rows = [
-        {"wave": number, "step": s.id, "name": s.name, "role": s.role, "acts": " > ".join(s.acts), "note": s.note}
+        {
+            "wave": number,
+            "step": s.id,
+            "name": s.name,
+            "role": s.role,
+            "acts": " > ".join(shown_actions(s)),
+            "note": s.note,
+        }
         for number, wave in enumerate(plan.waves, start=1)
         for s in wave
     ]

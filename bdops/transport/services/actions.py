@@ -21,6 +21,7 @@ from bdops.transport.services.managers import (
     own_log_argv,
     restart_argv,
     start_argv,
+    start_upgraded_argv,
     stop_argv,
     with_sudo,
 )
@@ -31,6 +32,8 @@ T = TypeVar("T")
 READ_TIMEOUT_S = 20.0
 LOG_LINES = 20
 START_TRIES = 3
+START_UPGRADED = "start_upgraded"
+"""The service action that starts a server with `Service.start_upgraded`."""
 
 
 def service_of(instance: Instance) -> Service:
@@ -142,7 +145,8 @@ def run_service_action(
     OperationFailed (ACT_TIMEOUT) if it does not finish in time.
     """
     service = service_of(instance)
-    argv = {"restart": restart_argv, "stop": stop_argv, "start": start_argv}[action](service)
+    builders = {"restart": restart_argv, "stop": stop_argv, "start": start_argv, START_UPGRADED: start_upgraded_argv}
+    argv = builders[action](service)
     host = instance.host
     _start(pool, host, action_id, argv)
     result = settle_service_action(pool, instance, action_id, timeout_s=timeout_s)

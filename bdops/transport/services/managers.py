@@ -60,6 +60,10 @@ def start_argv(service: Service) -> tuple[str, ...]:
     return _action_argv(service, "start", service.start)
 
 
+def start_upgraded_argv(service: Service) -> tuple[str, ...]:
+    return _sudo(service, service.start_upgraded)
+
+
 def stop_argv(service: Service) -> tuple[str, ...]:
 
     return _action_argv(service, "stop", service.stop)

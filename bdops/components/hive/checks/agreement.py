@@ -61,4 +61,4 @@ def check_agreement(state: HiveState, limits: Limits) -> Verdict | None:
     return Verdict(summary, severity=Severity.UNKNOWN, advice=[Advice("hive.agreement.settings_not_reported")])
 
 
-CHECKS = (Check("HIVE_SERVERS_DIFFER", check_agreement, needs=("servers",), uses=("apart",)),)
+CHECKS = (Check("HIVE_SERVERS_DIFFER", check_agreement, needs=("servers",), uses=("apart",), expected_in_rollout=True),)

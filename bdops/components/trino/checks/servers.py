@@ -269,4 +269,6 @@ CHECKS: tuple[Check[TrinoState], ...] = (
         thresholds=(LATE_BY,),
     ),
 )
-VERSION_SKEW = Check("TRINO_VERSION_SKEW", check_versions, needs=("servers",), uses=("nodes",))
+VERSION_SKEW = Check(
+    "TRINO_VERSION_SKEW", check_versions, needs=("servers",), uses=("nodes",), expected_in_rollout=True
+)
