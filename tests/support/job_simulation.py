@@ -18,7 +18,7 @@ import pytest
 
 from bdops.core.gate import Budget, GateFacts
 from bdops.core.loss import Effect, NoLoss
-from bdops.core.model import Host, Instance, Service, Ssh
+from bdops.core.model import Deployment, Host, Instance, Service, Ssh
 from bdops.core.plan import EMPTY, Plan, Step, Target, steps_in_waves
 from bdops.core.quorum import Quorum
 from bdops.jobs import steps
@@ -294,11 +294,13 @@ def carry_out(
     dies_at: int | None = None,
     limits: Limits | None = None,
     control: Control | None = None,
+    deployments: Mapping[str, Deployment] | None = None,
 ) -> tuple[Outcome | None, Journal]:
     """Run a job once against the world. The outcome is None if it was killed."""
     world.bdops_is_dead = False
     journal = MortalJournal(path, world, dies_at)
     run = run_of(world, plan, journal, control)
+    run.deployments = deployments or {}
     try:
         run.note("started", by="test", plan=plan.digest)
         return execute(run, limits or Limits(), {}), journal
