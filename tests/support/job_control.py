@@ -64,7 +64,7 @@ class Observed(dict[str, Any]):
 def observing(component: str, *argv: str, timeout_s: float) -> Iterator[Observed]:
     """Run an observer's clients in a separate process during the context, and collect their report afterwards."""
     process = subprocess.Popen(
-        [sys.executable, "-m", f"tests.faults.{component}.observer", *argv],
+        [sys.executable, "-m", f"tests.support.{component}.observer", *argv],
         cwd=ROOT,
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,

@@ -17,19 +17,20 @@ from bdops.components.kafka.facts.cluster import (
 )
 from bdops.components.kafka.facts.servers import KafkaView, ServerStatus
 from bdops.components.kafka.facts.upgrades import protocol_mismatch, split_by_kraft
-from bdops.components.kafka.facts.versions import PROTOCOL, protocol_version, release_key, release_of_level
+from bdops.components.kafka.facts.versions import (
+    PROTOCOL,
+    protocol_version,
+    release_key,
+    release_of_level,
+    server_release,
+)
 from bdops.components.kafka.state import KafkaState, Server
 from bdops.core.units import plural
 
 
-def _release(server: Server) -> str | None:
-    """Return a server's release. Its highest metadata.version is more precise than its API versions."""
-    return release_of_level(server.metadata_newest) or server.release
-
-
 def _older_servers(servers: Sequence[Server]) -> Iterator[Finding]:
     """Find servers with an older release than others. Forks and very new releases have no known release."""
-    releases = {s.name: release for s in servers if (release := _release(s))}
+    releases = {s.name: release for s in servers if (release := server_release(s))}
     newest = max(releases.values(), key=release_key, default="")
     for name, release in releases.items():
         if release_key(release) < release_key(newest):
@@ -87,7 +88,7 @@ def _diagnose_server_down(state: KafkaState) -> Advice | None:
 
 def _finalization_verdict(state: KafkaState, servers: Sequence[Server]) -> Verdict | None:
     """Report servers that all run one release, but still use the protocol or metadata of an older one."""
-    release = next(filter(None, map(_release, servers)), None)
+    release = next(filter(None, map(server_release, servers)), None)
     if release is None:
         return None
     if all(s.by_zookeeper for s in servers):
@@ -96,19 +97,18 @@ def _finalization_verdict(state: KafkaState, servers: Sequence[Server]) -> Verdi
     else:
         level = min((s.metadata_version for s in servers if s.metadata_version), default=None)
         setting, in_use = "metadata.version", release_of_level(level)
-        advice = _diagnose_metadata_version(state, release)
+        advice = _diagnose_metadata_version(state)
     if in_use is None or release_key(in_use) >= release_key(release):
         return Verdict(f"all servers run Kafka {release}")
     finding = Finding(setting, Severity.WARNING, f"is {in_use}, so the features of {release} are off")
     return Verdict(f"the upgrade to Kafka {release} is not finalized", (finding,), advice=[advice])
 
 
-def _diagnose_metadata_version(state: KafkaState, release: str) -> Advice:
+def _diagnose_metadata_version(state: KafkaState) -> Advice:
     # Kafka raises the level only if every registered broker supports it, including removed ones.
     if removed := not_in_inventory(state, (b.id for b in state.brokers or () if b.fenced)):
         return Advice("kafka.upgrade.stale_registration", broker=min(removed))
-    option = "--release-version" if release_key(release) >= (4, 0) else "--metadata"
-    return Advice("kafka.upgrade.metadata_not_raised", option=option, version=protocol_version(release))
+    return Advice("kafka.upgrade.metadata_not_raised")
 
 
 CHECKS: tuple[Check[KafkaState], ...] = (

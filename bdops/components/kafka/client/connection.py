@@ -106,6 +106,7 @@ class Connection:
         self.was_throttled = False
         self.metadata_version: int | None = None
         self.metadata_newest: int | None = None
+        self.supported_features: Mapping[str, int] = {}
         self._read_versions(deadline)
 
     def call(
@@ -206,7 +207,7 @@ class Connection:
         self._versions = {a.api_key: (a.min_version, a.max_version) for a in response.api_keys}
         # Only KRaft clusters since Kafka 3.3 report this feature.
         finalized = {f.name: f.max_version_level for f in response.finalized_features or ()}
-        known = {f.name: f.max_version for f in response.supported_features or ()}
+        known = self.supported_features = {f.name: f.max_version for f in response.supported_features or ()}
         self.metadata_version, self.metadata_newest = finalized.get(METADATA_VERSION), known.get(METADATA_VERSION)
 
     def _exchange(self, request: Any, version: int, deadline: float) -> Any:

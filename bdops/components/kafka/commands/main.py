@@ -12,6 +12,7 @@ from bdops.cli.component import component_app, show_report
 from bdops.cli.help import Task
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
+from bdops.cli.upgrade import add_upgrade
 from bdops.components.kafka.commands import (
     consumers,
     decommission,
@@ -62,6 +63,7 @@ offsets.register(app)
 consumers.register(app)
 elections.register(leaders_app)
 snapshots.register(app)
+add_upgrade(app, "kafka", "4.3", finalizes=True)
 app.add_typer(topics.app, name="topics")
 app.add_typer(transactions.app, name="transactions")
 app.add_typer(voters.app, name="voters")

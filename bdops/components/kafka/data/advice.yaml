@@ -93,7 +93,8 @@ kafka.upgrade.migration_unfinished:
   text: When the active controller logs that the migration is complete, restart these brokers with process.roles=broker and without zookeeper.connect.
   warning: Keep ZooKeeper running until then.
 kafka.upgrade.mixed_versions:
-  text: Install the new version on these servers and restart them one at a time.
+  text: Finish the upgrade with `bdops kafka upgrade`, which skips the servers that have the new version.
+  command: [bdops, kafka, upgrade, status]
 kafka.upgrade.server_down:
   text: "Restart no other server until {server} is back, because the next one may fail in the same way."
   command: [bdops, logs, "{instance}"]
@@ -101,7 +102,8 @@ kafka.upgrade.protocol_not_raised:
   text: "When the new version is stable, set inter.broker.protocol.version={version} on every broker and run a rolling restart."
   warning: You cannot downgrade afterwards.
 kafka.upgrade.metadata_not_raised:
-  text: "When the new version is stable, finalize it with `kafka-features.sh upgrade {option:quote} {version:quote}`."
+  text: When the new version is stable, finalize the upgrade.
+  command: [bdops, kafka, upgrade, finalize]
   warning: You may be unable to downgrade afterwards.
 kafka.upgrade.stale_registration:
   text: "Kafka cannot raise metadata.version while broker {broker} is registered with the old version. If it is permanently gone, unregister it."

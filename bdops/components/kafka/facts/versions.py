@@ -4,6 +4,10 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from bdops.components.kafka.state import Server
 
 METADATA_VERSION = "metadata.version"
 """The feature that determines which metadata records a KRaft cluster may write (KIP-778)."""
@@ -42,6 +46,11 @@ def release_of_level(level: int | None) -> str | None:
         return None
     levels = list(_FIRST_LEVELS)
     return _FIRST_LEVELS[levels[bisect_right(levels, level) - 1]]
+
+
+def server_release(server: Server) -> str | None:
+    """Return a server's release. Its highest metadata.version is more precise than its API versions."""
+    return release_of_level(server.metadata_newest) or server.release
 
 
 def release_of_requests(versions: Mapping[int, tuple[int, int]]) -> str | None:

@@ -39,6 +39,8 @@ from bdops.components.kafka.operations.reassign.targets import (
 )
 from bdops.components.kafka.operations.stale_throttles import BROKER, parse_entity, remaining_throttles, stale_throttles
 from bdops.components.kafka.operations.topics.apply import plan_undo as undo_settings
+from bdops.components.kafka.operations.upgrade.finalize import FINALIZE
+from bdops.components.kafka.operations.upgrade.upgrader import KafkaUpgrader
 from bdops.components.kafka.operations.voters.change import plan_undo as undo_voters
 from bdops.components.kafka.settings import KafkaRestartRules, Settings
 from bdops.components.kafka.snapshots.repository import KafkaRepository
@@ -67,6 +69,7 @@ from bdops.plugin.driver import (
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.ssh.pool import SshPool
+from bdops.upgrades.actions import UPGRADE_EFFECTS, UPGRADE_UNDO_NOTES, require_rollback, upgrade_actions
 
 LEADER_FIELDS = frozenset({"servers", "brokers", "topics", "reassignments"})
 THROTTLE_FIELDS = frozenset({"servers", "brokers", "broker_configs", "topics", "topic_configs", "reassignments"})
@@ -89,6 +92,8 @@ UNDO_NOTES: Mapping[str, str] = {
     restart.ELECT: "Elections are not undone: each partition's first replica stays its leader.",
     **operations.UNDO_NOTES,
     UNREGISTER: "An unregistered broker registers again when it starts.",
+    FINALIZE: "Finalized feature levels cannot be lowered again.",
+    **UPGRADE_UNDO_NOTES,
 }
 
 
@@ -182,11 +187,26 @@ class KafkaDriver(BaseDriver):
             **{name: partial(self._operation, operation) for name, operation in operations.OPERATIONS.items()},
             **{name: partial(dirs.dir_action, moves, name) for name in dirs.ACTIONS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
+            **upgrade_actions(self.upgrader),
+            FINALIZE: lambda: Action(self.upgrader().finalize),
         }
 
     def effects(self) -> Mapping[str, Effect]:
         start = Destroys("the other servers' logs, if it has lost its own and would lead", self._start_losses)
-        return {**losses.effects(self._deployment), "start": start, "restart": start}
+        finalize = Destroys("the feature levels that older releases can read", self.upgrader().finalization_losses)
+        return {
+            **losses.effects(self._deployment),
+            **UPGRADE_EFFECTS,
+            FINALIZE: finalize,
+            "start": start,
+            "restart": start,
+        }
+
+    def upgrader(self) -> KafkaUpgrader:
+        return KafkaUpgrader(self, self._deployment, self._pool, self.open_repository)
+
+    def require_undoable(self, state: KafkaState, steps: Sequence[Step]) -> None:
+        require_rollback(self.upgrader(), state, steps)
 
     def _start_losses(self, query: LossQuery) -> Iterable[Loss]:
         instance = next(i for i in self._deployment.instances if i.name == query.step.instance)

@@ -35,8 +35,8 @@ from bdops.components.kafka.snapshots.content import (
 )
 
 TOPICS_AT_ONCE = 500
-_TOPIC, _BROKER = 2, 4
-_SET_FOR_TOPIC, _SET_FOR_BROKER, _SET_FOR_ALL_BROKERS = 1, 2, 3
+TOPIC, BROKER = 2, 4
+SET_FOR_TOPIC, SET_FOR_BROKER, _SET_FOR_ALL_BROKERS = 1, 2, 3
 """The protocol's ConfigSource values for dynamic configs."""
 _SET_FOR: Mapping[int, int] = {16: 7, 32: 8}
 """The ConfigSource values for client metrics and groups, by resource type."""
@@ -79,8 +79,8 @@ def topic_settings(
     names = sorted(topics)
     actual = {}
     for at in range(0, len(names), TOPICS_AT_ONCE):
-        for result in _describe_configs(connection, _TOPIC, names[at : at + TOPICS_AT_ONCE], deadline):
-            overrides = _values(c for c in result.configs if c.config_source == _SET_FOR_TOPIC)
+        for result in describe_configs(connection, TOPIC, names[at : at + TOPICS_AT_ONCE], deadline):
+            overrides = _values(c for c in result.configs if c.config_source == SET_FOR_TOPIC)
             actual[result.resource_name] = overrides, _values(result.configs)
     return actual
 
@@ -91,8 +91,8 @@ def broker_configs(connection: Connection, broker: int | None, deadline: float) 
     Only the broker itself can report its configs. Sensitive configs are returned by name only.
     """
     name = "" if broker is None else str(broker)
-    source = _SET_FOR_ALL_BROKERS if broker is None else _SET_FOR_BROKER
-    values, secrets = _dynamic_configs(connection, _BROKER, [name], source, deadline)[name]
+    source = _SET_FOR_ALL_BROKERS if broker is None else SET_FOR_BROKER
+    values, secrets = _dynamic_configs(connection, BROKER, [name], source, deadline)[name]
     return {"configs": values, "secrets": secrets}
 
 
@@ -100,23 +100,27 @@ def _dynamic_configs(
     connection: Connection, kind: int, names: Iterable[str], source: int, deadline: float
 ) -> dict[str, tuple[dict[str, str], list[str]]]:
     actual = {}
-    for result in _describe_configs(connection, kind, names, deadline):
+    for result in describe_configs(connection, kind, names, deadline):
         matching = [c for c in result.configs if c.config_source == source]
         actual[result.resource_name] = _values(matching), sorted(c.name for c in matching if c.is_sensitive)
     return actual
 
 
-def _describe_configs(connection: Connection, kind: int, names: Iterable[str], deadline: float) -> list[Any]:
+def describe_configs(
+    connection: Connection, kind: int, names: Iterable[str], deadline: float, keys: Iterable[str] | None = None
+) -> list[Any]:
+    """Return the raw result for each resource that exists, with these keys or all."""
+    wanted = None if keys is None else list(keys)
     resource = DescribeConfigsRequest.DescribeConfigsResource
     request = DescribeConfigsRequest(
-        resources=[resource(resource_type=kind, resource_name=n, configuration_keys=None) for n in names],
+        resources=[resource(resource_type=kind, resource_name=n, configuration_keys=wanted) for n in names],
         include_synonyms=False,
         include_documentation=False,
     )
     results = [r for r in connection.call(request, deadline=deadline).results if r.error_code != _UNKNOWN_TOPIC]
     for result in results:
         what = f"describe configuration of {result.resource_name or 'all brokers'}"
-        needs = f"DescribeConfigs on topic {result.resource_name}" if kind == _TOPIC else None
+        needs = f"DescribeConfigs on topic {result.resource_name}" if kind == TOPIC else None
         raise_for(result.error_code, result.error_message, what, needs=needs)
     return results
 

@@ -20,6 +20,7 @@ from bdops.components.kafka.facts.lag import Condition, GroupLag, LagRules
 from bdops.components.kafka.facts.log_dirs import size_bytes, used_percent
 from bdops.components.kafka.facts.partitions import leaderless, leaders_by_broker, replicas_by_broker, under_replicated
 from bdops.components.kafka.facts.servers import KafkaView
+from bdops.components.kafka.facts.versions import server_release
 from bdops.components.kafka.state import PARTIAL_TOPICS, Broker, KafkaState, Partition, Server, Topic, Voter
 from bdops.core.patterns import matcher
 from bdops.core.report import Column, Report, Table
@@ -88,6 +89,7 @@ def status(state: KafkaState) -> Report:
         Column("id"),
         Column("roles", minor=True),
         Column("rack"),
+        Column("version"),
         Column("state"),
         Column("leaders"),
         Column("replicas"),
@@ -142,6 +144,7 @@ def _server_row(server: Server, cluster: KafkaView) -> dict[str, Any]:
         "id": node_id,
         "roles": ",".join(expected.roles) if expected else None,
         "rack": broker.rack if broker else expected.rack if expected else None,
+        "version": server_release(server),
         "state": _server_condition(server, broker, cluster),
         **_load_columns(cluster.state, node_id),
         "error": None if server.name in cluster.state.decommissioned else server.error,

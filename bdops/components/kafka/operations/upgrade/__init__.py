@@ -1,0 +1,1 @@
+"""Rolling upgrades: the preflight, the rollback and `finalize`."""
