@@ -31,6 +31,7 @@ SLOW = {
     "faults/es/test_snapshots.py": "waits for snapshots and restores",
     "faults/es/test_snapshots_later.py": "waits for snapshots and restores",
     "faults/es/test_restore_placement.py": "waits for snapshots and restores",
+    "faults/test_restart_command.py": "restarts servers in each test",
     "faults/test_jobs.py": "restarts a server in each test",
     "faults/test_playbooks.py": "makes and proves snapshots",
 }
