@@ -11,6 +11,7 @@ from bdops.components.kafka.checks import CHECKS
 from bdops.components.kafka.checks.causation import CAUSATION, silence
 from bdops.components.kafka.client.permissions import missing_permission
 from bdops.components.kafka.collect.endpoints import ENDPOINTS
+from bdops.components.kafka.collect.server_settings import SUPPORT
 from bdops.components.kafka.facts.cluster import instance_names
 from bdops.components.kafka.gates.rules import RULES as OPERATION_RULES
 from bdops.components.kafka.gates.stop import GATE_FIELDS, RULES, gate_facts
@@ -23,6 +24,8 @@ from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
 from bdops.plugin.driver import Driver
+from bdops.server_settings.collect import with_server_settings
+from bdops.server_settings.store import RULES as SETTING_RULES
 from bdops.snapshots.status import read_snapshots
 
 if TYPE_CHECKING:
@@ -89,10 +92,11 @@ COMPONENT = Component(
     causation=CAUSATION,
     silence=silence,
     depends_on=("zk",),
-    read_state=read_state,
+    read_state=with_server_settings(read_state, SUPPORT),
+    server_settings=SUPPORT,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**RULES, **MOVE_RULES, **OPERATION_RULES},
+    gate_rules={**RULES, **MOVE_RULES, **OPERATION_RULES, **SETTING_RULES},
     gate_readings=GATE_FIELDS,
     driver=driver,
     messages=LOG_RULES,

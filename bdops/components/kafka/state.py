@@ -12,7 +12,9 @@ from datetime import datetime
 from functools import lru_cache
 from typing import ClassVar, Literal, TypeVar
 
+from bdops.checks.expiry import ListenerCertificate
 from bdops.components.kafka.facts.replicas import CONSTRAINTS, find_observers
+from bdops.core.server_settings import ServerSettings, SettingsFile
 from bdops.errors import ConfigError
 from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
@@ -338,6 +340,8 @@ class KafkaState:
     - `deleting` lists the topics that are marked for deletion. Only ZooKeeper reports them.
     - `topic_configs` and `broker_configs` hold the effective settings that checks need. Broker `""` is the default.
     - `volumes` are the log directories without their replicas, for callers that do not need `log_dirs`.
+    - `certificates` are those of the TLS listeners that `servers` does not cover.
+    - `server_settings` and `settings_files` are all running settings, and the entries of server.properties.
     - `logs` are the logs of unreachable servers, fetched over SSH.
     - `backups` describes the metadata snapshots on this machine.
     """
@@ -368,6 +372,9 @@ class KafkaState:
     largest_logs: tuple[LargeLog, ...] | None = None
     groups: tuple[Group, ...] | None = None
     group_samples: tuple[GroupSample, ...] | None = None
+    certificates: tuple[ListenerCertificate, ...] | None = None
+    server_settings: tuple[ServerSettings, ...] | None = None
+    settings_files: tuple[SettingsFile, ...] | None = None
     logs: tuple[ServerLog, ...] | None = None
     backups: SnapshotStatus | None = None
 

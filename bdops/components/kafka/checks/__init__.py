@@ -18,6 +18,8 @@ from bdops.components.kafka.checks import (
     versions,
 )
 from bdops.components.kafka.checks.partial import unknown_if_partial
+from bdops.components.kafka.collect.server_settings import SUPPORT
+from bdops.server_settings.checks import settings_checks
 from bdops.snapshots.status import snapshot_checks
 
 _MODULES = (
@@ -35,4 +37,8 @@ _MODULES = (
     configuration,
     groups,
 )
-CHECKS = (*(unknown_if_partial(check) for module in _MODULES for check in module.CHECKS), *snapshot_checks("kafka"))
+CHECKS = (
+    *(unknown_if_partial(check) for module in _MODULES for check in module.CHECKS),
+    *settings_checks("kafka", SUPPORT),
+    *snapshot_checks("kafka"),
+)

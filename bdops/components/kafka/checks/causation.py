@@ -49,9 +49,11 @@ CAUSATION = Causation(
             "KAFKA_ONE_RACK",
             "KAFKA_RACK_MISSING",
             "KAFKA_REPLICA_SKEW",
+            "KAFKA_RESTART_PENDING",
             "KAFKA_RETENTION",
             "KAFKA_RF_LOW",
             "KAFKA_RF_UNEVEN",
+            "KAFKA_SETTINGS_DIFFER",
             "KAFKA_UNCLEAN_ELECTION",
             "KAFKA_UPGRADE_UNFINISHED",
         }

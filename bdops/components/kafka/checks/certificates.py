@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from bdops.checks.advice import Advice
 from bdops.checks.expiry import DAY_S, ListenerCertificate, expiry_verdict
 from bdops.checks.model import Check, Limits, Threshold, Verdict
 from bdops.components.kafka.state import KafkaState
@@ -13,7 +16,15 @@ def _check_certificates(state: KafkaState, limits: Limits) -> Verdict | None:
         for s in state.servers or ()
         if s.certificate_until
     ]
-    return expiry_verdict(certificates, state.taken_at, limits["left"], metric="certificate_left")
+    certificates += state.certificates or ()
+    verdict = expiry_verdict(certificates, state.taken_at, limits["left"], metric="certificate_left")
+    # A firewall often keeps operators off the listeners between servers, so this is no reason for an alert.
+    unseen = [key.removeprefix("certificates/") for key in state.unread if key.startswith("certificates/")]
+    return (
+        replace(verdict, notices=[Advice("kafka.certificate.unseen", listeners=unseen)])
+        if verdict and unseen
+        else verdict
+    )
 
 
 CHECKS: tuple[Check[KafkaState], ...] = (
@@ -21,6 +32,7 @@ CHECKS: tuple[Check[KafkaState], ...] = (
         "KAFKA_CERTIFICATE",
         _check_certificates,
         needs=("servers",),
+        uses=("certificates",),
         thresholds=(Threshold("left", "s", 14 * DAY_S, 3 * DAY_S, bad="below"),),
     ),
 )

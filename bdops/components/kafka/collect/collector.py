@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from bdops.collect.parallel import describe_error, read_all
+from bdops.collect.parallel import Collected, describe_error, read_all
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.client.connection import (
     Connection,
@@ -28,6 +28,7 @@ from bdops.components.kafka.client.connection import (
     connect,
 )
 from bdops.components.kafka.client.groups import fetch_groups, require_all_groups_visible
+from bdops.components.kafka.collect.certificates import other_certificates
 from bdops.components.kafka.collect.host_volumes import with_sizes
 from bdops.components.kafka.collect.largest_logs import read_largest
 from bdops.components.kafka.collect.sampling import Sampler
@@ -69,6 +70,8 @@ HEADER = {
     "decommissioned",
     "backups",
     "deleting",
+    "server_settings",
+    "settings_files",
 }
 STATE_FIELDS = frozenset(f.name for f in fields(KafkaState)) - HEADER
 _NEEDS = {
@@ -250,12 +253,31 @@ class _Collector:
             for field, request in by_broker.items():
                 if field in wanted:
                     tasks[f"{field}/{name}"] = partial(request, connection, broker, self.deadline)
+        if "certificates" in wanted:
+            tasks["certificates"] = self._certificates
         results = read_all(tasks, timeout_s=self._remaining_s())
+        self._take_certificates(results.values.get("certificates"))
         self._take_topics(results.values.get("topics"), results.unread.get("topics"))
         self._take_controller(results.values.get("controller"), results.unread.get("controller"))
         for field in _BY_BROKER:
             if field in wanted:
                 self._take_by_broker(field, results.values, results.unread)
+
+    def _certificates(self) -> Collected:
+        tasks = {
+            i.name: partial(other_certificates, i, self.connections[i.name], self.broker_ids[i.name], self.deadline)
+            for i in self._brokers()
+            if i.name in self.broker_ids
+        }
+        return read_all(tasks, timeout_s=self._remaining_s() * 0.9)
+
+    def _take_certificates(self, results: Collected | None) -> None:
+        if results is None:
+            return
+        by_broker = sorted(results.values.items())
+        self.fields["certificates"] = tuple(c for _, (certificates, _) in by_broker for c in certificates)
+        errors = {f"{name}:{listener}": e for name, (_, failed) in by_broker for listener, e in failed.items()}
+        self.unread |= {f"certificates/{name}": error for name, error in {**results.unread, **errors}.items()}
 
     def _sees_all_groups(self) -> bool:
         """Return whether one broker confirms the user's permission. Otherwise each broker reports its own error."""

@@ -19,6 +19,7 @@ from bdops.components.kafka.commands import (
     elections,
     offsets,
     rebalance,
+    settings,
     snapshots,
     topics,
     transactions,
@@ -63,6 +64,7 @@ offsets.register(app)
 consumers.register(app)
 elections.register(leaders_app)
 snapshots.register(app)
+settings.register(app)
 add_upgrade(app, "kafka", "4.3", finalizes=True)
 app.add_typer(topics.app, name="topics")
 app.add_typer(transactions.app, name="transactions")

@@ -17,6 +17,9 @@ kafka.server.hung:
 kafka.server.certificate_expired:
   text: Renew the expired certificates and restart these servers one at a time. Clients and other brokers reject them too.
 
+kafka.certificate.unseen:
+  text: "The certificates of {listeners:list} are unknown, because bdops cannot complete a TLS handshake with them."
+
 kafka.broker.catching_up:
   text: The broker is starting. Wait, and restart it only if its log has not grown for several minutes.
   warning: A restart, also by a liveness probe, begins log recovery again.

@@ -12,6 +12,8 @@ RULES: Mapping[str, str] = {
     "fail",
     "KAFKA_TOPIC_KEYS": "a compacted topic gets more partitions, so old values of a key remain in another partition",
     "KAFKA_TOPIC_IN_USE": "the topic to delete has readers or writes from the last hour, or this is unknown",
+    "KAFKA_SETTINGS_UNVERIFIED": "a broker does not respond, so a change of settings cannot be evaluated or read back "
+    "there",
     "KAFKA_VOTERS_UNREAD": "the metadata quorum has no leader, or no broker can reach it",
     "KAFKA_VOTERS_CHANGED": "another directory has become the controller's voter since planning",
     "KAFKA_VOTERS_JOINER": "the new voter is not running, or has not caught up with the metadata log",

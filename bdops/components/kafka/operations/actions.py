@@ -9,6 +9,7 @@ from bdops.components.kafka.operations.elections import elect
 from bdops.components.kafka.operations.elections.plan import ELECT_EMPTY, ELECT_STALE
 from bdops.components.kafka.operations.offsets import delete, reset
 from bdops.components.kafka.operations.offsets.plan import DELETE, RESET
+from bdops.components.kafka.operations.settings import reload_tls
 from bdops.components.kafka.operations.topics import apply
 from bdops.components.kafka.operations.topics.plan import ACTIONS, CHANGE, CREATE
 from bdops.components.kafka.operations.topics.plan import DELETE as DELETE_TOPIC
@@ -40,6 +41,7 @@ OPERATIONS: Mapping[str, Operation] = {
     RESET: Operation(reset.reset),
     DELETE: Operation(delete.delete, delete.obstacles),
     ABORT: Operation(abort.abort, abort.obstacles),
+    reload_tls.RELOAD_TLS: Operation(reload_tls.reload, describe_remains=reload_tls.remove_temporary),
     **dict.fromkeys(ACTIONS, Operation(apply.apply, apply.obstacles)),
     **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), Operation(elect.elect, elect.obstacles, elect.describe_remains)),
     **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), Operation(voters.perform, voters.obstacles)),
@@ -51,6 +53,7 @@ UNDO_NOTES: Mapping[str, str] = {
     CREATE: "New topics are kept.",
     CHANGE: "The previous topic settings are restored. New partitions are kept.",
     DELETE_TOPIC: "A deleted topic and its records cannot be restored.",
+    reload_tls.RELOAD_TLS: "To return to the old certificates, restore the old keystore files and reload again.",
     ABORT: "An aborted transaction cannot be restored.",
     **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), "The records that the new leader lacks are permanently lost."),
     **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), "The previous voters are restored, if their directories are in sync."),

@@ -37,6 +37,7 @@ from bdops.components.kafka.operations.reassign.targets import (
     emptied,
     undo_moves,
 )
+from bdops.components.kafka.operations.settings.store import BrokerSettings
 from bdops.components.kafka.operations.stale_throttles import BROKER, parse_entity, remaining_throttles, stale_throttles
 from bdops.components.kafka.operations.topics.apply import plan_undo as undo_settings
 from bdops.components.kafka.operations.upgrade.finalize import FINALIZE
@@ -66,6 +67,7 @@ from bdops.plugin.driver import (
     Ticket,
     pending,
 )
+from bdops.server_settings import changes as dynamic
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.ssh.pool import SshPool
@@ -91,6 +93,7 @@ UNDO_NOTES: Mapping[str, str] = {
     dirs.MOVE_DIRS: "Replicas are moved back to their original directories.",
     restart.ELECT: "Elections are not undone: each partition's first replica stays its leader.",
     **operations.UNDO_NOTES,
+    **dynamic.UNDO_NOTES,
     UNREGISTER: "An unregistered broker registers again when it starts.",
     FINALIZE: "Finalized feature levels cannot be lowered again.",
     **UPGRADE_UNDO_NOTES,
@@ -118,6 +121,7 @@ class KafkaDriver(BaseDriver):
         self._leaving: set[int] = set()
         # An instance keeps its broker ID while it is in the cluster.
         self._node_ids: Mapping[str, int] = {}
+        self._settings = BrokerSettings(deployment)
         self._reassigner = execute.Reassigner(deployment, self._with_connection, self._with_controller)
 
     def read(self, *, timeout_s: float) -> KafkaState:
@@ -187,6 +191,7 @@ class KafkaDriver(BaseDriver):
             **{name: partial(self._operation, operation) for name, operation in operations.OPERATIONS.items()},
             **{name: partial(dirs.dir_action, moves, name) for name in dirs.ACTIONS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
+            dynamic.CHANGE_SETTINGS: lambda: dynamic.action(self._settings),
             **upgrade_actions(self.upgrader),
             FINALIZE: lambda: Action(self.upgrader().finalize),
         }
@@ -196,6 +201,7 @@ class KafkaDriver(BaseDriver):
         finalize = Destroys("the feature levels that older releases can read", self.upgrader().finalization_losses)
         return {
             **losses.effects(self._deployment),
+            dynamic.CHANGE_SETTINGS: dynamic.effect(self._settings),
             **UPGRADE_EFFECTS,
             FINALIZE: finalize,
             "start": start,
@@ -312,6 +318,8 @@ class KafkaDriver(BaseDriver):
 
     def obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         """Run the gate before a batch of moves or an operation."""
+        if dynamic.CHANGE_SETTINGS in step.acts:
+            return dynamic.obstacles(self._settings, step, job)
         if step.acts[-1] in operations.OPERATIONS:
             return operations.obstacles(self._deployment, step, job)
         batch = _batch(step)
@@ -325,7 +333,7 @@ class KafkaDriver(BaseDriver):
         undo_targets = (
             undo_moves(state, steps) + undo_offsets(self._deployment, steps) + undo_settings(self._deployment, steps)
         )
-        undo_targets += undo_voters(self._deployment, steps)
+        undo_targets += undo_voters(self._deployment, steps) + dynamic.undo_targets(self._settings, steps)
         if any(dirs.MOVE_DIRS in step.acts for step in steps):
             undo_targets += dirs.undo_dir_moves(self._reassigner.read(dirs.DIR_FIELDS), steps)
         return undo_targets

@@ -15,6 +15,7 @@ from bdops.components.kafka.operations.offsets import plan as offsets
 from bdops.components.kafka.operations.reassign import dirs, execute
 from bdops.components.kafka.operations.reassign.moves import Batch
 from bdops.components.kafka.operations.reassign.targets import FORMER_EMPTY, UNREGISTER
+from bdops.components.kafka.operations.settings.reload_tls import RELOAD_TLS
 from bdops.components.kafka.operations.topics import losses as topic_losses
 from bdops.components.kafka.operations.topics import plan as topics
 from bdops.components.kafka.operations.transactions.find import Search
@@ -50,6 +51,7 @@ def effects(deployment: Deployment) -> Mapping[str, Effect]:
         dirs.MOVE_DIRS: NoLoss("the broker deletes a log only after its copy has caught up"),
         UNREGISTER: NoLoss("the broker holds no replica, and registers again when it starts"),
         **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), NoLoss("every controller keeps its metadata log")),
+        RELOAD_TLS: NoLoss("open connections stay, and no file is changed"),
         offsets.RESET: Destroys("committed offsets", partial(offset_losses.reset_losses, deployment)),
         offsets.DELETE: Destroys("committed offsets", partial(offset_losses.deletion_losses, deployment)),
         ABORT: Destroys("the records of a transaction", partial(_aborted_transaction, deployment)),

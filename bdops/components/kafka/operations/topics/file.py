@@ -69,7 +69,7 @@ def parse_topics_file(data: Any, where: Where) -> dict[str, TopicSpec]:
         name: TopicSpec(
             partitions=body["partitions"],
             replicas=body.get("replicas"),
-            settings={key: _value(key, value) for key, value in (body.get("settings") or {}).items()},
+            settings={key: parse_value(key, value) for key, value in (body.get("settings") or {}).items()},
             where=where(("topics", name)),
         )
         for name, body in data["topics"].items()
@@ -102,12 +102,12 @@ def _problems(name: str, body: Any) -> Iterator[tuple[tuple[str, ...], str, str 
         return
     for key, value in settings.items():
         try:
-            _value(key, value)
+            parse_value(key, value)
         except ValueError as e:
             yield ("settings", key), f"{key}: {e}", None
 
 
-def _value(key: str, value: Any) -> str | None:
+def parse_value(key: str, value: Any) -> str | None:
     """Convert a value to Kafka's form, or to None for DEFAULT. Raises ValueError."""
     if key in TEMPORARY:
         raise ValueError("a throttle belongs to a reassignment, not in this file")

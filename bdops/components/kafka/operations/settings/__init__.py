@@ -1,0 +1,1 @@
+"""Changes of broker settings without a restart."""
