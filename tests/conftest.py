@@ -7,7 +7,7 @@ test waits for its servers. `BDOPS_TEST_LAB=NAME` makes the tests use a lab that
 which is then neither loaded nor taken down.
 
 A component whose recipe is optional is never in that lab: its tests take `optional_lab`. They are `thorough`,
-but for those in `sampling.ALONE`.
+but for those in `sampling.ALONE` and `sampling.USUAL`.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ from bdops.lab.lab import Lab
 from bdops.registry import COMPONENTS
 from tests.support.cli import Ran
 from tests.support.labs import UP_TIMEOUT_S, against, own_lab
-from tests.support.sampling import is_alone, is_slow
+from tests.support.sampling import is_alone, is_slow, is_usual
 
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
     # Begun in the background of a shell, which has its children ignore it: some tests are about it.
@@ -101,7 +101,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in on_servers:
         item.add_marker(pytest.mark.xdist_group(group(item)))
         if "optional_lab" in getattr(item, "fixturenames", ()):
-            item.add_marker(pytest.mark.alone if is_alone(item) else pytest.mark.thorough)
+            if not is_usual(item):
+                item.add_marker(pytest.mark.alone if is_alone(item) else pytest.mark.thorough)
             item.add_marker(pytest.mark.timeout(UP_TIMEOUT_S))
         if is_slow(item):
             item.add_marker(pytest.mark.slow)

@@ -22,6 +22,7 @@ from bdops.cli.rolling import (
     Within,
     accepted_risks,
     plan_and_run,
+    require_valid_commands,
     window_seconds,
 )
 from bdops.cli.session import Session, get_session
@@ -98,6 +99,7 @@ def add_upgrade(app: App, component: str, example: str, *, finalizes: bool = Fal
         if no_snapshot and destination:
             raise UsageError("--destination cannot be combined with --no-snapshot")
         accepted = _accepted(component, accept_risk or ())
+        require_valid_commands(run, undo, accepted)
         request = UpgradeRequest(
             to=to,
             run=run,
@@ -182,12 +184,11 @@ def _selected(session: Session, component: str, selector: str | None) -> Collect
 def _check(session: Session, component: str, selector: str | None, to: str) -> None:
     from bdops.diagnosis.survey import Survey
     from bdops.render.checks import show_survey
-    from bdops.upgrades.planning import upgrade_of
     from bdops.upgrades.preflight import preflight, restart_result
 
     session.monitoring = True
     with _reading(session, component, selector) as (upgrader, state):
-        upgrade = upgrade_of(upgrader, state, to, _selected(session, component, selector))
+        upgrade = upgrader.upgrade(state, to, _selected(session, component, selector))
         survey = Survey(
             (*preflight(upgrader, state, upgrade), restart_result(upgrader, state, upgrade)), state.taken_at
         )
@@ -206,33 +207,44 @@ def _upgrade(
     *,
     detailed_exitcode: bool,
 ) -> None:
-    from bdops.cli.job_runner import build_plan, run_planned
+    from bdops.cli.job_runner import build_plan, run_planned, store
     from bdops.cli.restart_filter import filter_instances
+    from bdops.cli.resume import resume_if_paused
     from bdops.cli.site import open_site
     from bdops.jobs.planning import Part
-    from bdops.upgrades.planning import plan_upgrade
+    from bdops.jobs.unfinished import unfinished_jobs
+    from bdops.upgrades.planning import is_same_upgrade, plan_upgrade
 
     selection = session.selection(component, selector)
-    deployment = selection.deployment
+    deployment, command = selection.deployment, f"{component} upgrade"
     plans: list[UpgradePlan] = []
 
     def preparations(driver: Any, state: Any, names: Collection[str]) -> Sequence[Target]:
-        selected = names if len(names) < len(deployment.instances) else None
-        instances = {instance.name: instance for instance in deployment.instances}
-        plans.append(plan_upgrade(driver.upgrader(), state, instances, replace(request, selected=selected)))
+        plans.append(plan_upgrade(driver.upgrader(), state, site.instances, request))
         return plans[-1].preparations
 
     with open_site(session, deployment.cluster, [component]) as site:
+        names = tuple(filter_instances(session, selection.names, deployment, only, site.pool))
+        request = replace(request, selected=names if len(names) < len(deployment.instances) else None)
+        unfinished = unfinished_jobs(store(), deployment.cluster)
+        paused = next((u for u in unfinished if is_same_upgrade(u.plan, site.instances, request)), None)
+        if paused and resume_if_paused(
+            session,
+            site,
+            command,
+            paused.instances,
+            limits,
+            detailed_exitcode=detailed_exitcode,
+            commands=paused.restart_commands,
+        ):
+            return
+        driver = site.drivers[component]
         first = Part(
-            component=component,
-            driver=site.drivers[component],
-            instances=deployment.instances,
-            names=tuple(filter_instances(session, selection.names, deployment, only, site.pool)),
-            targets=preparations,
+            component=component, driver=driver, instances=deployment.instances, names=names, targets=preparations
         )
         servers = replace(first, targets=lambda driver, state, names: plans[-1].restarts, verb="restart")
         given = {**options, "accepted": request.accepted}
-        planned = build_plan(session, site, f"{component} upgrade", [first, servers], given)
+        planned = build_plan(session, site, command, [first, servers], given)
         plan = replace(planned.plan, consequences=(*plans[-1].notes, *planned.plan.consequences))
         run_planned(session, replace(planned, plan=plan), site, limits, detailed_exitcode=detailed_exitcode)
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from bdops.core.loss import Effect, NoLoss
 from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
-from bdops.errors import BdopsError, ExitCode, Refused
+from bdops.errors import ExitCode, OperationFailed, Refused
 from bdops.plugin.driver import DONE, Action, ActionContext, ActionTable, Progress, pending
 from bdops.upgrades.versions import matches
 
@@ -36,10 +36,10 @@ UPGRADE_UNDO_NOTES: Mapping[str, str] = {PREFLIGHT: "The preflight changes nothi
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PreflightArgs:
-    """The version to reach, and the selected servers."""
+    """The version to reach, and the selected servers. None stands for the default ones."""
 
     upgrade_to: str
-    servers: tuple[str, ...]
+    selected: tuple[str, ...] | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,7 +51,7 @@ class UpgradeArgs:
     no_rollback: str | None = None
 
 
-class NotInstalled(BdopsError):
+class NotInstalled(OperationFailed):
     """A server is healthy after the command, and does not report the new version."""
 
     exit_code = ExitCode.PAUSED
@@ -94,13 +94,10 @@ def _manual_hint(steps: Sequence[str]) -> str:
 
 def _repeat_preflight(upgrader: Upgrader[Any], step: Step, context: ActionContext) -> None:
     from bdops.upgrades.preflight import preflight, require_passed
-    from bdops.upgrades.upgrader import Upgrade
 
     args = step_arguments(step, PreflightArgs)
     state = upgrader.read()
-    versions = upgrader.versions(state)
-    upgrade = Upgrade(to=args.upgrade_to, versions={name: versions.get(name) for name in args.servers})
-    results = preflight(upgrader, state, upgrade)
+    results = preflight(upgrader, state, upgrader.upgrade(state, args.upgrade_to, args.selected))
     require_passed(results, upgrader.catalog(state), [r.code for r in results if context.accepts(r.code)])
 
 
@@ -133,6 +130,6 @@ class _VersionProof:
             raise NotInstalled(
                 f"{step.name} reports {version or 'no version'} after the command of {option}, instead of {wanted}",
                 where=step.name,
-                hint=f"If {option} is wrong, end this job with `bdops jobs abort`. Otherwise install {wanted} on the "
-                "host and restart the server.",
+                hint=f"To run a corrected command, end this job with `bdops jobs abort` and start again. Or install "
+                f"{wanted} on the host and restart the server.",
             )

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.model import Instance
-from bdops.core.plan import Target
-from bdops.core.restart_command import shell_command, with_command
-from bdops.core.step_arguments import as_json
+from bdops.core.plan import Plan, Target
+from bdops.core.restart_command import RestartCommand, command_of, shell_command, with_command
+from bdops.core.step_arguments import as_json, step_arguments
 from bdops.core.units import format_list, plural
 from bdops.errors import Refused
 from bdops.snapshots.planning import RequestInfo
@@ -31,7 +31,7 @@ class UpgradeRequest:
     to: str
     run: str
     undo: str | None
-    selected: Collection[str] | None
+    selected: tuple[str, ...] | None
     accepted: tuple[str, ...]
     with_snapshot: bool
     destination: str | None
@@ -47,17 +47,11 @@ class UpgradePlan:
     notes: tuple[str, ...] = ()
 
 
-def upgrade_of(upgrader: Upgrader[Any], state: Any, to: str, selected: Collection[str] | None) -> Upgrade:
-    """Return the upgrade of the selected servers, or of the default ones."""
-    names = upgrader.default_servers(state) if selected is None else selected
-    return Upgrade(to=to, versions={name: v for name, v in upgrader.versions(state).items() if name in names})
-
-
 def plan_upgrade(
     upgrader: Upgrader[Any], state: Any, instances: Mapping[str, Instance], request: UpgradeRequest
 ) -> UpgradePlan:
     """Plan the upgrade of the servers that lack the version. Raises Refused if the preflight fails."""
-    upgrade, catalog = upgrade_of(upgrader, state, request.to, request.selected), upgrader.catalog(state)
+    upgrade, catalog = upgrader.upgrade(state, request.to, request.selected), upgrader.catalog(state)
     results = preflight(upgrader, state, upgrade)
     require_passed(results, catalog, request.accepted)
     if not upgrade.pending:
@@ -77,7 +71,7 @@ def plan_upgrade(
     if final and restarts:
         first = min((t for t in restarts if VERIFY_VERSION in t.acts), key=lambda target: target.rank)
         restarts[restarts.index(first)] = replace(first, note=f"{first.note}; {_LAST_CHANCE}")
-    args = as_json(PreflightArgs(upgrade_to=upgrade.to, servers=tuple(upgrade.versions)))
+    args = as_json(PreflightArgs(upgrade_to=upgrade.to, selected=request.selected))
     recheck = Target(name="preflight", acts=(PREFLIGHT,), note=f"to {upgrade.to}", args=args)
     first_steps = (recheck, *snapshots, *upgrader.preparations(state, upgrade))
     return UpgradePlan(
@@ -88,6 +82,20 @@ def plan_upgrade(
             *_preflight_notes(results),
             _rollback_note(upgrader.driver.component, rollback, final, request, snapshots),
         ),
+    )
+
+
+def is_same_upgrade(plan: Plan, instances: Mapping[str, Instance], request: UpgradeRequest) -> bool:
+    """Return whether a stored plan has the request's version, selection and commands."""
+    wanted = PreflightArgs(upgrade_to=request.to, selected=request.selected)
+    if not any(PREFLIGHT in step.acts and step_arguments(step, PreflightArgs) == wanted for step in plan.steps):
+        return False
+    return all(
+        step.instance in instances
+        and RestartCommand(run=command.run, undo=command.undo)
+        == shell_command(request.run, request.undo, instances[step.instance])
+        for step in plan.steps
+        if (command := command_of(step))
     )
 
 

@@ -82,6 +82,11 @@ class Upgrader(ABC, Generic[S]):
         state: S = self.driver.read(timeout_s=collection_timeout(READ_TIMEOUT_S))
         return state
 
+    def upgrade(self, state: S, to: str, selected: Collection[str] | None) -> Upgrade:
+        """Return the upgrade of the selected servers, or of the default ones."""
+        names = set(self.default_servers(state) if selected is None else selected)
+        return Upgrade(to=to, versions={name: v for name, v in self.versions(state).items() if name in names})
+
     def catalog(self, state: S) -> Catalog:
         return read_catalog(self.driver.component)
 

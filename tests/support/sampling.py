@@ -59,6 +59,14 @@ def is_alone(item: pytest.Item) -> bool:
     return item.nodeid.removeprefix("tests/").startswith(ALONE)
 
 
+USUAL = ("lab/zk/test_upgrade.py::test_a_wrong_version", "lab/zk/test_upgrade.py::test_one_command")
+"""Of the tests on an optional lab, those that `make test` runs."""
+
+
+def is_usual(item: pytest.Item) -> bool:
+    return item.nodeid.removeprefix("tests/").startswith(USUAL)
+
+
 def faults(recipe: Recipe, *, thorough: Collection[str]) -> list[object]:
     """The faults of a component as a test's parameters; those that take long are left out, but for a few."""
     unknown = set(thorough) - {f.name for f in recipe.faults}

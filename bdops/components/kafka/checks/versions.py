@@ -112,5 +112,11 @@ def _diagnose_metadata_version(state: KafkaState) -> Advice:
 
 
 CHECKS: tuple[Check[KafkaState], ...] = (
-    Check("KAFKA_UPGRADE_UNFINISHED", _check_upgrade, needs=("servers",), uses=("broker_configs", "topics", "brokers")),
+    Check(
+        "KAFKA_UPGRADE_UNFINISHED",
+        _check_upgrade,
+        needs=("servers",),
+        uses=("broker_configs", "topics", "brokers"),
+        expected_in_rollout=True,
+    ),
 )

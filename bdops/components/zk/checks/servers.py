@@ -166,6 +166,6 @@ def check_release(state: ZkState, limits: Limits) -> Verdict | None:
 CHECKS: tuple[Check[ZkState], ...] = (
     Check("ZK_SERVER_DOWN", check_server_down, needs=("servers",), uses=("files",)),
     Check("ZK_INTERFACES", check_interfaces, needs=("servers",)),
-    Check("ZK_VERSION_SKEW", check_version_skew, needs=("servers",)),
+    Check("ZK_VERSION_SKEW", check_version_skew, needs=("servers",), expected_in_rollout=True),
     Check("ZK_RELEASE", check_release, needs=("servers",)),
 )
