@@ -41,7 +41,7 @@ def preflight_problems(bdops: Bdops, component: str, to: str) -> dict[str, tuple
 
 def outcome(done: Ran) -> tuple[int, str | None]:
     """Return the exit code and the error's code of a command with `-o json`."""
-    return done.returncode, (done.json.get("error") or {}).get("code")
+    return done.returncode, next((error["code"] for error in done.json["errors"]), None)
 
 
 @dataclass(frozen=True)

@@ -60,11 +60,17 @@ class KafkaUpgrader(Upgrader[KafkaState]):
 
     def conditions(self, state: KafkaState, upgrade: Upgrade) -> Conditions:
         cluster = KafkaView(state)
-        # A new broker no longer reports the settings that its release has removed.
-        running = sorted(self._responding(state, "broker"), key=lambda i: i.name not in upgrade.pending)
-        old = [i for i in self._responding(state) if i.name in upgrade.pending]
-        brokers = cache(lambda: servers.server_configs(cluster, running))
-        topics = cache(lambda: servers.topic_configs(cluster, running))
+
+        def old_first() -> list[Instance]:
+            """A new broker no longer reports the settings that its release has removed."""
+            return sorted(self._responding(state, "broker"), key=lambda i: i.name not in upgrade.pending)
+
+        def old_java() -> Iterator[Concern]:
+            old = [i for i in self._responding(state) if i.name in upgrade.pending]
+            return on_older_java(self._pool, old, JAVA_OF_4_0)
+
+        brokers = cache(lambda: servers.server_configs(cluster, old_first()))
+        topics = cache(lambda: servers.topic_configs(cluster, old_first()))
         changes_release = upgrade.oldest is None or numbers(upgrade.oldest)[:2] != numbers(upgrade.to)[:2]
         return {
             "KAFKA_UPGRADE_ZOOKEEPER_MODE": lambda: _in_zookeeper_mode(state),
@@ -72,7 +78,7 @@ class KafkaUpgrader(Upgrader[KafkaState]):
                 configs.unpinned_protocol(brokers()) if cluster.by_zookeeper and changes_release else ()
             ),
             "KAFKA_UPGRADE_METADATA_VERSION": lambda: _old_metadata(state),
-            "KAFKA_UPGRADE_JAVA": lambda: on_older_java(self._pool, old, JAVA_OF_4_0),
+            "KAFKA_UPGRADE_JAVA": old_java,
             "KAFKA_UPGRADE_SEGMENT_BYTES": lambda: configs.small_segments(brokers(), topics()),
             "KAFKA_UPGRADE_TIMESTAMP_DIFFERENCE": lambda: configs.ignored_timestamp_limit(brokers(), topics()),
             "KAFKA_UPGRADE_TIMESTAMP_DEFAULT": lambda: configs.default_future_limit(brokers()),
