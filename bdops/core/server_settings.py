@@ -33,6 +33,9 @@ class Setting:
     secret: bool = False
 
 
+UNSET = Setting(kind="default", source="default")
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ServerSettings:
     """One instance's running settings, or the `error` that prevented reading them.

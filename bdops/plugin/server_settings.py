@@ -39,6 +39,8 @@ class FileLocation:
     format: FileFormat
     markers: Callable[[Instance], tuple[str, ...]] = lambda instance: ()
     path: Callable[[Instance], str | None] = lambda instance: None
+    written_with: str = ""
+    """The key that names a second file. If both changed at the same moment, the server itself has rewritten them."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,11 @@ from typing import Any
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
-from bdops.core.server_settings import ServerSettings, Setting, SettingsFile
+from bdops.core.server_settings import UNSET, ServerSettings, Setting, SettingsFile
 from bdops.core.units import format_list, plural
 from bdops.plugin.server_settings import SettingsSupport
 from bdops.server_settings.collect import FILES, RUNNING
 from bdops.server_settings.compare import (
-    UNSET,
     Disagreement,
     FileDifference,
     canonical,

@@ -6,11 +6,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Literal
 
-from bdops.core.server_settings import ServerSettings, Setting, SettingsFile
+from bdops.core.server_settings import UNSET, ServerSettings, Setting, SettingsFile
 from bdops.plugin.server_settings import Running, SettingsSupport
 from bdops.server_settings.keys import any_of
-
-UNSET = Setting(kind="default", source="default")
 
 FileState = Literal["pending", "hidden", "overridden", "unknown"]
 """Why a file's value is not known to be the running one.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bdops.core.model import Instance, Ssh
@@ -14,12 +14,14 @@ from bdops.server_settings.keys import any_of
 from bdops.transport.ssh.pool import SshPool
 
 _MAX_OUTPUT_BYTES = 16 << 20
+_SAME_MOMENT_S = 1.0
 
-# Arguments: `sudo` or nothing, the file's name, its path if known, its path in the service's `files`, and the markers.
+# Arguments: `sudo` or nothing, the file's name, its path if known, its path in the service's `files`, the key
+# `written_with`, and the markers.
 # Only the file and the names of overridden keys leave the host: the rest of a command line may contain passwords.
 _SCRIPT = r"""
 export LC_ALL=C
-as=$1 name=$2 path=$3 listed=$4; shift 4
+as=$1 name=$2 path=$3 listed=$4 with=$5; shift 5
 # Many sudoers files allow only the service manager and report every other attempt, so sudo comes second.
 try() { "$@" 2>/dev/null || { [ "$as" ] && sudo -n -- "$@" 2>/dev/null; }; }
 show() {
@@ -27,6 +29,7 @@ show() {
   [ -e "$1" ] || [ ! -x "${1%/*}/" ] || { echo @missing; return; }
   text=$(try cat -- "$1" && echo .) || { echo @unreadable; return; }
   echo "@changed" $(try stat -L -c %.3Z -- "$1") $(try stat -c %.3Z -- "$1")
+  [ -z "$with" ] || echo "@with" $(try stat -c %.3Z -- "$(printf '%s\n' "$text" | sed -n "s/^$with=//p")")
   printf '%s\n' "${text%.}" | sed 's/^/ /'
 }
 announce() { echo "@process ${process#/proc/} ${20}"; }
@@ -83,8 +86,8 @@ def find_files(pool: SshPool, instance: Instance, location: FileLocation, *, tim
     service = instance.service
     listed = [path for path in (service.files if service else ()) if posixpath.basename(path) == location.name]
     sudo = "sudo" if service and service.sudo else ""
-    arguments = (sudo, location.name, location.path(instance) or "", "".join(listed[:1]), *location.markers(instance))
-    argv = ("sh", "-c", _SCRIPT, "sh", *arguments)
+    paths = (location.path(instance) or "", "".join(listed[:1]))
+    argv = ("sh", "-c", _SCRIPT, "sh", sudo, location.name, *paths, location.written_with, *location.markers(instance))
     done = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=_MAX_OUTPUT_BYTES)
     return parse_found_files(done.stdout_bytes.decode("utf-8", "surrogateescape"))
 
@@ -107,15 +110,26 @@ def parse_found_files(output: str) -> list[FoundFile]:
             continue
         # A named file belongs to one of the processes, and the oldest one gives the cautious answer.
         start_s = min(starts if "@named" in tags else own_start, default=None)
-        times = [float(time) for time in re.findall(r"\d+\.\d+", tags.get("@changed", ""))]
         files[tags["@file"]] = FoundFile(
             path=tags["@file"],
             text="\n".join(line[1:] for line in lines if line.startswith(" ")) if "@changed" in tags else None,
             missing="@missing" in tags,
-            changed=max(times) >= start_s if times and start_s is not None else None,
+            changed=_is_changed(tags, start_s),
             overridden=tuple(tags.get("@keys", "").split()),
         )
     return list(files.values())
+
+
+def _is_changed(tags: Mapping[str, str], start_s: float | None) -> bool | None:
+    """Return None if a time is unknown, or if the last change was the server's own."""
+    changed_s, other_s = (
+        max(map(float, re.findall(r"\d+\.\d+", tags.get(tag, ""))), default=None) for tag in ("@changed", "@with")
+    )
+    if changed_s is None or start_s is None:
+        return None
+    if changed_s < start_s:
+        return False
+    return None if other_s is not None and abs(changed_s - other_s) < _SAME_MOMENT_S else True
 
 
 def choose_file(support: SettingsSupport, files: Sequence[FoundFile], running: Running) -> FoundFile | None:

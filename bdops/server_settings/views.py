@@ -8,12 +8,12 @@ from typing import Any, NamedTuple
 
 from bdops.core.redaction import HIDDEN
 from bdops.core.report import Column, Report, Table
-from bdops.core.server_settings import ServerSettings, SettingsFile
+from bdops.core.server_settings import UNSET, ServerSettings, SettingsFile
 from bdops.core.units import plural
 from bdops.errors import UsageError
 from bdops.plugin.server_settings import SettingsSupport
 from bdops.server_settings.checks import short_name
-from bdops.server_settings.compare import UNSET, FileDifference, FileState, disagreements, file_differences
+from bdops.server_settings.compare import FileDifference, FileState, disagreements, file_differences
 from bdops.server_settings.keys import any_of, is_secret
 
 _COLUMNS = (

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -12,10 +13,13 @@ from bdops.checks.pages import with_texts
 from bdops.components.zk.checks import CHECKS
 from bdops.components.zk.checks.causation import CAUSATION, silence
 from bdops.components.zk.client.permissions import missing_permission
+from bdops.components.zk.collect.certificates import read_certificates
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.collect.endpoints import ENDPOINTS
 from bdops.components.zk.collect.host_files import read_files
 from bdops.components.zk.collect.removed_members import ignoring_removed, read_removed
+from bdops.components.zk.collect.server_settings import RULES as SETTING_RULES
+from bdops.components.zk.collect.server_settings import SUPPORT
 from bdops.components.zk.collect.snapshot_history import read_snapshot_marks
 from bdops.components.zk.facts.ensemble import all_servers
 from bdops.components.zk.gates.rules import RULES, gate_facts
@@ -28,6 +32,7 @@ from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
 from bdops.plugin.driver import Driver
+from bdops.server_settings.collect import with_server_settings
 from bdops.snapshots.pre_restore import NOT_SAVED_RULE
 from bdops.snapshots.status import read_snapshots
 
@@ -41,6 +46,15 @@ def serving(state: ZkState) -> Mapping[str, bool | None]:
 
 
 def collect_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> ZkState:
+    """Collect the requested fields. The certificates come last, because the settings say which ports use TLS."""
+    end = time.monotonic() + timeout_s
+    state: ZkState = with_server_settings(_collect_servers, SUPPORT)(deployment, timeout_s=timeout_s, readings=readings)
+    if readings is not None and "certificates" not in readings:
+        return state
+    return replace(state, certificates=read_certificates(deployment, state, timeout_s=end - time.monotonic()))
+
+
+def _collect_servers(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> ZkState:
     """Collect the servers and, if requested, their files and the status of the snapshots."""
 
     def wanted(reading: str) -> bool:
@@ -91,7 +105,7 @@ COMPONENT = Component(
     read_state=collect_state,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**RULES, **MEMBER_RULES, **LOSS_RULES, **NOT_SAVED_RULE},
+    gate_rules={**RULES, **MEMBER_RULES, **SETTING_RULES, **LOSS_RULES, **NOT_SAVED_RULE},
     gate_readings=frozenset({"servers", "files"}),
     driver=driver,
     messages=LOG_RULES,
@@ -100,4 +114,5 @@ COMPONENT = Component(
     lists=LISTS,
     changes=CHANGE_TRACKING,
     missing_permission=missing_permission,
+    server_settings=SUPPORT,
 )

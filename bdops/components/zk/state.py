@@ -11,7 +11,9 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
 
+from bdops.checks.expiry import ListenerCertificate
 from bdops.components.zk.settings import MAX_BEHIND
+from bdops.core.server_settings import ServerSettings, SettingsFile
 from bdops.snapshots.status import SnapshotStatus
 
 Role = Literal["participant", "observer"]
@@ -225,6 +227,9 @@ class ZkState:
     backups: SnapshotStatus | None = None
     snapshot_marks: tuple[SnapshotMark, ...] | None = None
     removed: tuple[str, ...] = ()
+    server_settings: tuple[ServerSettings, ...] | None = None
+    settings_files: tuple[SettingsFile, ...] | None = None
+    certificates: tuple[ListenerCertificate, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True, order=True)

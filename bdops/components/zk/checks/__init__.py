@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bdops.checks.model import Check
 from bdops.components.zk.checks import (
+    certificates,
     config_files,
     consistency,
     data_loss,
@@ -17,7 +18,9 @@ from bdops.components.zk.checks import (
     servers,
     snapshots,
 )
+from bdops.components.zk.collect.server_settings import SUPPORT
 from bdops.components.zk.state import ZkState
+from bdops.server_settings.checks import settings_checks
 
 CHECKS: tuple[Check[ZkState], ...] = (
     *quorum.CHECKS,
@@ -31,5 +34,7 @@ CHECKS: tuple[Check[ZkState], ...] = (
     *load.CHECKS,
     *files.CHECKS,
     *config_files.CHECKS,
+    *settings_checks("zk", SUPPORT),
+    *certificates.CHECKS,
     *snapshots.CHECKS,
 )

@@ -58,6 +58,9 @@ def without_removed(state: ZkState) -> ZkState:
         expected=state.expected and tuple(e for e in state.expected if e.name not in state.removed),
         servers=state.servers and tuple(s for s in state.servers if s.name not in state.removed),
         files=state.files and tuple(f for f in state.files if f.name not in state.removed),
+        server_settings=state.server_settings
+        and tuple(s for s in state.server_settings if s.name not in state.removed),
+        certificates=state.certificates and tuple(c for c in state.certificates if c.instance not in state.removed),
         unread={reading: why for reading, why in state.unread.items() if reading not in hosts},
     )
 

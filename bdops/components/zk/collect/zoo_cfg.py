@@ -16,19 +16,40 @@ from bdops.components.zk.collect.parse import WRITE_LIMIT_BYTES
 _JAVA_PROPERTIES = ("jute.maxbuffer", "readonlymode.enabled", "znode.container.", "leader.nodelay", "follower.nodelay")
 """Java properties that have no `zookeeper.` in their names."""
 
-_NAMES = """
-4lw.commands.whitelist admin.enableServer admin.serverPort autopurge.purgeInterval autopurge.snapRetainCount
-clientPortAddress dataLogDir extendedTypesEnabled forceSync globalOutstandingLimit leaderServes localSessionsEnabled
-maxClientCnxns maxCnxns maxSessionTimeout metricsProvider.className metricsProvider.httpPort minSessionTimeout
-portUnification preAllocSize quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl
-quorumListenOnAllIPs reconfigEnabled secureClientPort serverCnxnFactory skipACL snapCount snapshot.trust.empty sslQuorum
-ssl.clientAuth ssl.hostnameVerification ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath
-ssl.quorum.clientHostnameVerification ssl.quorum.hostnameVerification ssl.quorum.keyStore.location
-ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath ssl.quorum.trustStore.location
-ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.trustStore.location ssl.trustStore.password
-ssl.trustStore.passwordPath standaloneEnabled
+_PARSED = """
+autopurge.purgeInterval autopurge.snapRetainCount clientPort clientPortAddress clientPortListenBacklog
+connectToLearnerMasterLimit dataDir dataLogDir dynamicConfigFile electionAlg initLimit jvm.pause.info-threshold.ms
+jvm.pause.monitor jvm.pause.sleep.time.ms jvm.pause.warn-threshold.ms localSessionsEnabled localSessionsUpgradingEnabled
+maxClientCnxns maxSessionTimeout metricsProvider.className metricsProvider.httpPort metricsProvider.httpsPort
+metricsProvider.httpHost minSessionTimeout multiAddress.enabled multiAddress.reachabilityCheckEnabled
+multiAddress.reachabilityCheckTimeoutMs observerMasterPort oraclePath peerType portUnification quorum.auth.enableSasl
+quorum.auth.kerberos.servicePrincipal quorum.auth.learner.saslLoginContext quorum.auth.learnerRequireSasl
+quorum.auth.server.saslLoginContext quorum.auth.serverRequireSasl quorum.cnxn.threads.size quorumListenOnAllIPs
+reconfigEnabled secureClientPort secureClientPortAddress sslQuorum sslQuorumReloadCertFiles standaloneEnabled
+syncEnabled syncLimit tickTime
 """
-_COMMON_KEYS = _NAMES.split()
+_PROPERTIES = """
+4lw.commands.whitelist admin.commandURL admin.enableServer admin.forceHttps admin.idleTimeout admin.needClientAuth
+admin.portUnification admin.rateLimiterIntervalInMS admin.restore.enabled admin.serverAddress admin.serverPort
+admin.snapshot.enabled audit.enable client.certReload client.portUnification cnxTimeout commitLogCount digest.enabled
+electionPortBindRetry enforce.auth.enabled enforce.auth.schemes enforceQuota extendedTypesEnabled
+fastleader.maxNotificationInterval fastleader.minNotificationInterval flushDelay forceSync fsync.warningthresholdms
+globalOutstandingLimit kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal largeRequestMaxBytes
+largeRequestThreshold leaderServes learner.asyncSending maxBatchSize maxCnxns maxResponseCacheSize preAllocSize
+quorumCnxnTimeoutMs
+request_throttle_max_requests serializeLastProcessedZxid.enabled serverCnxnFactory sessionRequireClientSASLAuth skipACL
+snapCount snapSizeLimitInKb snapshot.compression.method snapshot.trust.empty snapshotSizeFactor superUser tcpKeepAlive
+txnLogSizeLimitInKb watchManagerName ssl.quorum.clientHostnameVerification
+"""
+_TLS = """
+ciphersuites clientAuth enabledProtocols hostnameVerification protocol keyStore.location keyStore.password
+keyStore.passwordPath keyStore.type trustStore.location trustStore.password trustStore.passwordPath trustStore.type
+"""
+PARSED_KEYS = frozenset(_PARSED.split())
+"""The keys that QuorumPeerConfig reads itself."""
+PROPERTY_KEYS = (*_PROPERTIES.split(), *(f"ssl.{of}{key}" for of in ("", "quorum.") for key in _TLS.split()))
+"""The common keys that take effect as Java properties (Administrator's Guide, "Configuration Parameters")."""
+_COMMON_KEYS = PARSED_KEYS.union(PROPERTY_KEYS)
 _BY_LOWERCASE = {key.lower(): key for key in _COMMON_KEYS}
 
 

@@ -9,6 +9,7 @@ import typer
 from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
+from bdops.cli.settings import add_settings
 from bdops.cli.upgrade import add_upgrade
 from bdops.components.zk.commands import maintenance, snapshots
 
@@ -17,6 +18,7 @@ SERVERS = frozenset({"servers"})
 app = component_app("zk")
 snapshots.register(app)
 maintenance.register(app)
+add_settings(app, "zk")
 add_upgrade(app, "zk", "3.9")
 
 

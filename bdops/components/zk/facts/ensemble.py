@@ -62,23 +62,37 @@ def names_by_id(state: ZkState) -> Mapping[int, str]:
     """Map server IDs to instance names, using the servers' own IDs, then the inventory's, then addresses."""
     names = _inventory_ids(state)
     claims = Counter(s.myid for s in state.servers or ())
-    for server in state.servers or ():
-        # A server's own ID overrides the inventory, unless another server claims it too.
-        if server.myid is not None and claims[server.myid] == 1:
-            names = {id: name for id, name in names.items() if name != server.name}
-            names[server.myid] = server.name
-    return names
+    # A server's own ID overrides the inventory, unless another server claims it too.
+    own = {s.name: s.myid for s in state.servers or () if s.myid is not None and claims[s.myid] == 1}
+    return {id: name for id, name in names.items() if name not in own} | {id: name for name, id in own.items()}
 
 
 def _inventory_ids(state: ZkState) -> dict[int, str]:
-    expected, source, wildcard_ids = state.expected or (), config_source(state), _wildcard_ids(state)
+    expected, source = state.expected or (), config_source(state)
     names = {e.myid: e.name for e in expected if e.myid is not None}
-    for member in (source.members if source else None) or ():
-        for e in expected:
-            is_free = member.id not in names and e.name not in names.values()
-            if is_free and (wildcard_ids.get(e.name) == member.id or is_at(member, e.address, e.host)):
+    unnamed = [member for member in (source.members if source else None) or () if member.id not in names]
+    if not unnamed:
+        return names
+    wildcard_ids, taken = _wildcard_ids(state), set(names.values())
+    # The positions in the inventory, by ID and by `_host_key`, so that a member is compared only with likely servers.
+    positions: dict[object, list[int]] = {}
+    for position, e in enumerate(expected):
+        for key in {wildcard_ids.get(e.name), _host_key(e.address), _host_key(e.host)}:
+            positions.setdefault(key, []).append(position)
+    for member in unnamed:
+        likely = {n for key in (member.id, *map(_host_key, _hosts(member))) for n in positions.get(key, ())}
+        for e in (expected[n] for n in sorted(likely)):
+            if e.name not in taken and (wildcard_ids.get(e.name) == member.id or is_at(member, e.address, e.host)):
                 names[member.id] = e.name
+                taken.add(e.name)
+                break
     return names
+
+
+def _host_key(host: str) -> str:
+    """Return a text that is equal for all names that `is_same_host` accepts."""
+    host = host.lower().rstrip(".")
+    return host if is_ip(host) else host.partition(".")[0]
 
 
 def voter_ids(server: Server) -> set[int]:
@@ -94,10 +108,11 @@ def _wildcard_ids(state: ZkState) -> Mapping[str, int]:
     """Return the IDs of servers that list themselves as `0.0.0.0`, as the Docker image does, if unambiguous."""
     claims = {}
     for server in state.servers or ():
-        own = [m.id for m in server.members or () if _hosts(m) & ANY_ADDRESS]
+        own = [m.id for m in server.members or () if has_wildcard_address(m)]
         if len(own) == 1:
             claims[server.name] = own[0]
-    return {name: i for name, i in claims.items() if list(claims.values()).count(i) == 1}
+    counts = Counter(claims.values())
+    return {name: i for name, i in claims.items() if counts[i] == 1}
 
 
 def unidentified_servers(state: ZkState) -> tuple[str, ...]:
@@ -148,6 +163,8 @@ def same_voters(first: Server, second: Server) -> bool:
 
     A wildcard matches any address. So does a name compared with an IP address, as only the servers could resolve it.
     """
+    if first.members == second.members:
+        return True
     ours, theirs = ({m.id: m for m in s.members or () if m.role == "participant"} for s in (first, second))
     return ours.keys() == theirs.keys() and all(_same_place(ours[i], theirs[i]) for i in ours)
 

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from bdops.components.zk.client.tree import Znode
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.facts.servers import synced_servers
 from bdops.components.zk.gates.rules import gate_facts
-from bdops.components.zk.state import Member, Server, ZkState
+from bdops.components.zk.state import ExpectedServer, Member, Server, ZkState
 from bdops.core.gate import Permission, describe, evaluate
 from bdops.core.quorum import majority
 from bdops.core.report import Column, Report, Status, Table
@@ -131,7 +131,9 @@ def config(state: ZkState) -> Report:
     if source is None or source.members is None:
         why = "; ".join(f"{name}: {reason}" for name, reason in state.unread.items()) or "the state has none"
         return Report(status="unknown", summary=f"no server reported its configuration: {why}")
-    members = [_member_row(state, source, m) for m in source.members]
+    names = ensemble.names_by_id(state)
+    expected = None if state.expected is None else {e.name: e for e in state.expected}
+    members = [_member_row(m, names.get(m.id, f"server.{m.id}"), expected) for m in source.members]
     members += _non_member_rows(state, source, {row["server"] for row in members})
     copies = [_copy_row(s, source) for s in ensemble.all_servers(state)]
     differences = sum(1 for row in (*members, *copies) if row.get("note") and row.get("same", False) is False)
@@ -163,19 +165,19 @@ def config(state: ZkState) -> Report:
 
 
 def _non_member_rows(state: ZkState, source: Server, members: set[str]) -> list[dict[str, Any]]:
+    observers = ensemble.serving_observers(state)
     return [
         {"server": ensemble.short_name(e.name), "role": e.role, "note": "in the inventory, not in the configuration"}
         for e in state.expected or ()
         if ensemble.short_name(e.name) not in members
-        and not (e.role == "observer" and (not source.observers_known or e.name in ensemble.serving_observers(state)))
+        and not (e.role == "observer" and (not source.observers_known or e.name in observers))
     ]
 
 
-def _member_row(state: ZkState, source: Server, member: Member) -> dict[str, Any]:
-    name = ensemble.names_by_id(state).get(member.id, f"server.{member.id}")
-    known = next((e for e in state.expected or () if e.name == name), None)
+def _member_row(member: Member, name: str, expected: Mapping[str, ExpectedServer] | None) -> dict[str, Any]:
+    known = (expected or {}).get(name)
     note = None
-    if state.expected is not None and known is None:
+    if expected is not None and known is None:
         note = "in the configuration, not in the inventory"
     elif known and known.role != member.role:
         note = f"{known.role} in the inventory"
