@@ -13,6 +13,16 @@ from bdops.core.server_settings import Setting
 
 FileFormat = Literal["properties", "yaml", "xml"]
 
+ROLLOUT_RULES = {
+    "SETTING_UNKNOWN": "the servers do not list the key, so it is misspelt or belongs to a plugin",
+    "SETTING_PER_SERVER": "a rollout would change an ID, an address, a rack or a directory",
+    "SETTING_HIDDEN": "a dynamic value, the command line or another key would outrank the new value in the file",
+    "SETTING_SECRET": "the new value is a secret, which the plan would store",
+    "SETTINGS_UNREADABLE": "a server does not report its settings, so a rollout could not be verified",
+    "SETTINGS_FILE_UNUSABLE": "a server's configuration file cannot be found, read, parsed or replaced",
+}
+"""The rules of `settings rollout`, for `Component.gate_rules`."""
+
 Running = Mapping[str, Setting]
 """One server's settings by key."""
 
@@ -30,6 +40,7 @@ class FileLocation:
     1. `path(instance)`, for a system whose inventory has a key for it.
     2. The command line of a process with one of the `markers(instance)`. A marker is an argument that the file follows,
        such as a main class. One that ends in `=`, such as `-Des.path.conf=`, precedes the directory that holds `name`.
+       Another file name may follow the `=`, as in `-Dopensearch.path.conf=/opensearch.yml`.
     3. An entry of the service's `files` that is called `name`.
 
     With a `path`, the markers only identify the process, to tell whether the file changed after its start.
@@ -65,6 +76,14 @@ class SettingsSupport:
 
     read_running: ReadRunning
     file: FileLocation
+    read_with_defaults: ReadRunning | None = None
+    """Replaces `read_running` when the user names keys, for a system whose defaults are too many for every check."""
+    reports: Callable[[Instance], bool] = lambda instance: True
+    """Returns whether an instance has an API for its settings. Only a rollout covers those that have none."""
+    uses: Callable[[Instance, str], bool] = lambda instance, key: True
+    """Returns whether a key concerns an instance, for a system whose processes share one file."""
+    sample: Callable[[Deployment], Sequence[Instance]] = lambda deployment: deployment.instances
+    """Returns the instances that checks and saved states cover. The `settings` commands cover all."""
     reports_every_key: bool = False
     """Whether a server reports each key that it has loaded, so that a key which is only in the file is pending."""
     per_server: tuple[str, ...] = ()

@@ -51,11 +51,20 @@ def with_server_settings(read_state: ReadState[Any], support: SettingsSupport) -
         if readings is not None and RUNNING not in readings:
             return read_state(deployment, timeout_s=timeout_s, readings=readings)
         files = readings is None or FILES in readings
-        settings = _in_background(partial(read_settings, support, deployment, timeout_s * _SHARE, files=files))
+        settings = _in_background(partial(_read_sample, support, deployment, timeout_s * _SHARE, files=files))
         state = read_state(deployment, timeout_s=timeout_s, readings=readings and readings - {RUNNING, FILES})
         return replace(state, **dict(zip((RUNNING, FILES), settings.result(), strict=True)))
 
     return read
+
+
+def _read_sample(support: SettingsSupport, deployment: Deployment, timeout_s: float, *, files: bool) -> Settings:
+    servers, own_files = read_settings(
+        support, deployment, timeout_s, files=files, instances=support.sample(deployment)
+    )
+    read = {server.name for server in servers}
+    others = (i.name for i in deployment.instances if i.name not in read and support.reports(i))
+    return (*servers, *(ServerSettings(name=name, error="not in the sample") for name in others)), own_files
 
 
 def _in_background(task: Callable[[], T]) -> Future[T]:
@@ -77,7 +86,7 @@ def read_running(
 ) -> Mapping[str, Running | str]:
     """Return each instance's settings, secrets included, or the reason for their absence. Never raises."""
     task = partial(support.read_running, deployment, instances, timeout_s * 0.9)
-    read = read_all({"all": task}, timeout_s=timeout_s)
+    read = read_all({"all": task} if instances else {}, timeout_s=timeout_s)
     results = read.values.get("all", {})
     absent = read.unread.get("all", "the cluster does not report this server's settings")
     return {instance.name: results.get(instance.name, absent) for instance in instances}
@@ -94,16 +103,19 @@ def read_settings(
 ) -> Settings:
     """Read the servers, and with `files` their files, within the timeout. Errors are recorded in the result.
 
-    Defaults are kept only for keys that are set somewhere, or that match one of the patterns in `keys`.
+    Instances without an API for their settings are left out. Defaults are kept only for keys that are set somewhere,
+    or that match one of the patterns in `keys`.
     """
-    instances = deployment.instances if instances is None else instances
+    instances = list(filter(support.reports, deployment.instances if instances is None else instances))
+    if keys and support.read_with_defaults:
+        support = replace(support, read_running=support.read_with_defaults)
     search = _in_background(partial(_find_all, support, deployment, instances, timeout_s)) if files else None
     results = read_running(support, deployment, instances, timeout_s)
     running = {name: result for name, result in results.items() if not isinstance(result, str)}
     own_files = None
     if search:
         found = search.result()
-        own_files = tuple(_settings_file(support, i, found, running.get(i.name, {})) for i in instances)
+        own_files = tuple(_own_file(support, i, found, running.get(i.name, {})) for i in instances)
     wanted = {key for values in running.values() for key, setting in values.items() if setting.kind != "default"}
     wanted.update(key for file in own_files or () for key in file.entries)
     if keys:
@@ -114,7 +126,8 @@ def read_settings(
 def _server(support: SettingsSupport, instance: Instance, result: Running | str, wanted: set[str]) -> ServerSettings:
     if isinstance(result, str):
         return ServerSettings(name=instance.name, error=result)
-    settings = {key: without_secret(support, key, setting) for key, setting in result.items() if key in wanted}
+    keys = (key for key in result if key in wanted and support.uses(instance, key))
+    settings = {key: without_secret(support, key, result[key]) for key in keys}
     return ServerSettings(name=instance.name, role=support.role(instance, result), settings=settings)
 
 
@@ -127,14 +140,20 @@ def _find_all(
         return read_all(tasks, timeout_s=timeout_s, at_once=AT_ONCE)
 
 
-def _settings_file(support: SettingsSupport, instance: Instance, found: Collected, running: Running) -> SettingsFile:
-    name = instance.name
-    if name not in found.values:
-        error = found.unread.get(name, "the inventory has no SSH access to its host")
-        return SettingsFile(name=name, problem="not_found", error=error)
-    file = choose_file(support, found.values[name], running)
+def _own_file(support: SettingsSupport, instance: Instance, found: Collected, running: Running) -> SettingsFile:
+    if instance.name in found.values:
+        return settings_file(support, instance, found.values[instance.name], running)
+    error = found.unread.get(instance.name, "the inventory has no SSH access to its host")
+    return SettingsFile(name=instance.name, problem="not_found", error=error)
+
+
+def settings_file(
+    support: SettingsSupport, instance: Instance, found: Sequence[FoundFile], running: Running
+) -> SettingsFile:
+    """Return an instance's file among those that were found on its host, without its secrets."""
+    name, file = instance.name, choose_file(support, found, running)
     if file is None:
-        return SettingsFile(name=name, problem="not_found", error=why_not_found(support, found.values[name]))
+        return SettingsFile(name=name, problem="not_found", error=_why_not_found(support, found))
     if file.text is None:
         error = f"{file.path} " + ("does not exist" if file.missing else "is not readable")
         return SettingsFile(
@@ -145,6 +164,7 @@ def _settings_file(support: SettingsSupport, instance: Instance, found: Collecte
     except ValueError as e:
         error = f"{file.path}: {e}"
         return SettingsFile(name=name, path=file.path, changed=file.changed, problem="invalid", error=error)
+    entries = {key: value for key, value in entries.items() if support.uses(instance, key)}
     return SettingsFile(
         name=name,
         path=file.path,
@@ -154,7 +174,7 @@ def _settings_file(support: SettingsSupport, instance: Instance, found: Collecte
     )
 
 
-def why_not_found(support: SettingsSupport, files: Sequence[FoundFile]) -> str:
+def _why_not_found(support: SettingsSupport, files: Sequence[FoundFile]) -> str:
     """Explain why `choose_file` returned None."""
     if files:
         return f"{len(files)} servers run on its host, and none of their files matches this one"

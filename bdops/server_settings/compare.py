@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from bdops.core.server_settings import UNSET, ServerSettings, Setting, SettingsFile
+from bdops.core.units import format_list
 from bdops.plugin.server_settings import Running, SettingsSupport
 from bdops.server_settings.keys import any_of
 
@@ -51,7 +52,8 @@ def disagreements(support: SettingsSupport, servers: Iterable[ServerSettings]) -
     is_per_server = any_of(support.per_server)
     for role, members in roles.items():
         keys = {key for server in members for key, setting in server.settings.items() if setting.kind != "default"}
-        for key in sorted(keys):
+        # A key that another outranks is compared through that one.
+        for key in sorted(keys - support.outranked_by.keys()):
             if not is_per_server(key) and len(groups := _by_value(support, key, members)) > 1:
                 yield Disagreement(key, role, groups)
 
@@ -112,3 +114,13 @@ def _file_state(
 def unverified_keys(file: SettingsFile, differences: Iterable[FileDifference]) -> list[str]:
     """Return the keys that may be pending: they cannot be compared, and the file changed after the start."""
     return [difference.key for difference in differences if difference.state == "unknown"] if file.changed else []
+
+
+def restart_reason(support: SettingsSupport, server: ServerSettings, file: SettingsFile) -> str | None:
+    """Return why a server needs a restart to apply its file, or None. An extra restart is safer than a missed one."""
+    differences = list(file_differences(support, server, file))
+    if pending := [difference.key for difference in differences if difference.state == "pending"]:
+        return f"{file.path} has another value of {format_list(pending)}"
+    if keys := unverified_keys(file, differences):
+        return f"{file.path} changed after its start, and {format_list(keys, 3)} cannot be compared"
+    return None

@@ -35,7 +35,7 @@ show() {
 announce() { echo "@process ${process#/proc/} ${20}"; }
 read -r uptime rest </proc/uptime
 echo "@now $(date +%s.%N) $uptime $(getconf CLK_TCK || echo 100)"
-markers=$(printf '%s\n' "$@") seen=
+markers=$(printf '%s\n' "$@" | sed 's/=.*/=/') seen=
 for line in $([ $# = 0 ] || grep -l -F -e "$markers" /proc/[0-9]*/cmdline 2>/dev/null); do
   process=${line%/cmdline}
   found=$(tr '\0' '\n' <"$line" | awk -v markers="$*" -v name="$name" '
@@ -45,7 +45,8 @@ for line in $([ $# = 0 ] || grep -l -F -e "$markers" /proc/[0-9]*/cmdline 2>/dev
     { for (i = 1; i <= count && !file; i++)
         if (before == marker[i]) file = $0
         else if ($0 == marker[i]) marked = 1
-        else if (marker[i] ~ /=$/ && index($0, marker[i]) == 1) file = substr($0, length(marker[i]) + 1) "/" name
+        else if (split(marker[i], part, "=") == 2 && index($0, part[1] "=") == 1)
+          file = substr($0, length(part[1]) + 2) (part[2] ? part[2] : "/" name)
       before = $0 }
     END { if (marked || file) print "@keys" keys "\n" file "." }')
   [ "$found" ] && read -r stat <"$process/stat" || continue
@@ -84,10 +85,12 @@ def has_ssh(instance: Instance) -> bool:
 def find_files(pool: SshPool, instance: Instance, location: FileLocation, *, timeout_s: float) -> list[FoundFile]:
     """Return the file of each matching process on the instance's host. Raises the errors of SshPool.run."""
     service = instance.service
-    listed = [path for path in (service.files if service else ()) if posixpath.basename(path) == location.name]
+    markers = location.markers(instance)
+    names = {location.name, *(marker.partition("=/")[2] for marker in markers if "=/" in marker)}
+    listed = [path for path in (service.files if service else ()) if posixpath.basename(path) in names]
     sudo = "sudo" if service and service.sudo else ""
     paths = (location.path(instance) or "", "".join(listed[:1]))
-    argv = ("sh", "-c", _SCRIPT, "sh", sudo, location.name, *paths, location.written_with, *location.markers(instance))
+    argv = ("sh", "-c", _SCRIPT, "sh", sudo, location.name, *paths, location.written_with, *markers)
     done = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=_MAX_OUTPUT_BYTES)
     return parse_found_files(done.stdout_bytes.decode("utf-8", "surrogateescape"))
 

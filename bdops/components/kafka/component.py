@@ -24,6 +24,7 @@ from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
 from bdops.plugin.driver import Driver
+from bdops.plugin.server_settings import ROLLOUT_RULES
 from bdops.server_settings.collect import with_server_settings
 from bdops.server_settings.store import RULES as SETTING_RULES
 from bdops.snapshots.status import read_snapshots
@@ -96,7 +97,7 @@ COMPONENT = Component(
     server_settings=SUPPORT,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**RULES, **MOVE_RULES, **OPERATION_RULES, **SETTING_RULES},
+    gate_rules={**ROLLOUT_RULES, **RULES, **MOVE_RULES, **OPERATION_RULES, **SETTING_RULES},
     gate_readings=GATE_FIELDS,
     driver=driver,
     messages=LOG_RULES,

@@ -32,6 +32,7 @@ from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
 from bdops.plugin.driver import Driver
+from bdops.plugin.server_settings import ROLLOUT_RULES
 from bdops.server_settings.collect import with_server_settings
 from bdops.snapshots.pre_restore import NOT_SAVED_RULE
 from bdops.snapshots.status import read_snapshots
@@ -105,7 +106,7 @@ COMPONENT = Component(
     read_state=collect_state,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**RULES, **MEMBER_RULES, **SETTING_RULES, **LOSS_RULES, **NOT_SAVED_RULE},
+    gate_rules={**ROLLOUT_RULES, **RULES, **MEMBER_RULES, **SETTING_RULES, **LOSS_RULES, **NOT_SAVED_RULE},
     gate_readings=frozenset({"servers", "files"}),
     driver=driver,
     messages=LOG_RULES,

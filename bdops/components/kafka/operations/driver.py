@@ -16,6 +16,7 @@ from typing import Any
 from bdops.components.kafka.client import alter, queries
 from bdops.components.kafka.client.connection import Connection
 from bdops.components.kafka.collect.collector import connect_instance, read_state
+from bdops.components.kafka.collect.server_settings import SUPPORT
 from bdops.components.kafka.facts import decommissioned, leaders
 from bdops.components.kafka.facts.leaders import ORDER_KEYS, ORDERS, encode_orders
 from bdops.components.kafka.facts.servers import KafkaView
@@ -68,6 +69,7 @@ from bdops.plugin.driver import (
     pending,
 )
 from bdops.server_settings import changes as dynamic
+from bdops.server_settings.rollout_actions import RolloutActions
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.ssh.pool import SshPool
@@ -121,6 +123,7 @@ class KafkaDriver(BaseDriver):
         self._leaving: set[int] = set()
         # An instance keeps its broker ID while it is in the cluster.
         self._node_ids: Mapping[str, int] = {}
+        self._rollout = RolloutActions(SUPPORT, deployment, self._pool)
         self._settings = BrokerSettings(deployment)
         self._reassigner = execute.Reassigner(deployment, self._with_connection, self._with_controller)
 
@@ -192,6 +195,7 @@ class KafkaDriver(BaseDriver):
             **{name: partial(dirs.dir_action, moves, name) for name in dirs.ACTIONS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
             dynamic.CHANGE_SETTINGS: lambda: dynamic.action(self._settings),
+            **self._rollout.actions(),
             **upgrade_actions(self.upgrader),
             FINALIZE: lambda: Action(self.upgrader().finalize),
         }
@@ -202,6 +206,7 @@ class KafkaDriver(BaseDriver):
         return {
             **losses.effects(self._deployment),
             dynamic.CHANGE_SETTINGS: dynamic.effect(self._settings),
+            **self._rollout.effects(),
             **UPGRADE_EFFECTS,
             FINALIZE: finalize,
             "start": start,
@@ -212,6 +217,7 @@ class KafkaDriver(BaseDriver):
         return KafkaUpgrader(self, self._deployment, self._pool, self.open_repository)
 
     def require_undoable(self, state: KafkaState, steps: Sequence[Step]) -> None:
+        self._rollout.require_undoable(steps)
         require_rollback(self.upgrader(), state, steps)
 
     def _start_losses(self, query: LossQuery) -> Iterable[Loss]:

@@ -13,6 +13,7 @@ from bdops.components.zk.client.probe import delete_probe, read_probes, verify_w
 from bdops.components.zk.client.session import LOGIN_FAILED, ensemble_config
 from bdops.components.zk.collect.collector import read_state
 from bdops.components.zk.collect.host_files import read_directories
+from bdops.components.zk.collect.server_settings import SUPPORT
 from bdops.components.zk.facts import ensemble
 from bdops.components.zk.gates.rules import gate_facts
 from bdops.components.zk.operations import members, purge, restart
@@ -40,6 +41,7 @@ from bdops.plugin.driver import (
     find_gate,
 )
 from bdops.plugin.job_marker import JobMarker
+from bdops.server_settings.rollout_actions import RolloutActions
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.note_markers import NoteJobMarker
@@ -77,6 +79,7 @@ class ZkDriver(BaseDriver):
         self._rules: ZkRestartRules = settings.restart
         self._deployment = deployment
         self._pool = pool
+        self._rollout = RolloutActions(SUPPORT, deployment, pool)
         self._instances = {i.name: i for i in deployment.instances}
         self._directories: tuple[ServerFiles, ...] = ()
         self._directories_at: float | None = None
@@ -155,11 +158,15 @@ class ZkDriver(BaseDriver):
             purge.PURGE: lambda: Action(purge.Purger(self._pool, self._instances[step.name]).perform),
             **{name: partial(self._rebuild_action, step, name) for name in restart.REBUILD_ACTS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS},
+            **self._rollout.actions(),
             **upgrade_actions(self.upgrader),
         }
 
     def effects(self) -> Mapping[str, Effect]:
-        return {**ZkLosses(self._deployment, self._pool).effects(), **UPGRADE_EFFECTS}
+        return {**ZkLosses(self._deployment, self._pool).effects(), **self._rollout.effects(), **UPGRADE_EFFECTS}
+
+    def require_undoable(self, state: ZkState, steps: Sequence[Step]) -> None:
+        self._rollout.require_undoable(steps)
 
     def upgrader(self) -> ZkUpgrader:
         return ZkUpgrader(self, self.open_repository)
