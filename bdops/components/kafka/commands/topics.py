@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -17,9 +18,10 @@ from bdops.core.units import format_list
 from bdops.errors import ConfigError, ConfigErrors, ExitCode, UsageError
 
 if TYPE_CHECKING:
+    from bdops.components.kafka.operations.access.file import Access
     from bdops.components.kafka.operations.topics.file import TopicSpec
 
-app = App(cls=OwnCommandGroup, help="List topics, or manage them with a file.")
+app = App(cls=OwnCommandGroup, help="List topics, or manage topics and ACLs with a file.")
 
 TopicOption = Annotated[
     str | None, typer.Option("--topic", metavar="PATTERN", help="Include only topics that match: orders, 'log-*'.")
@@ -56,24 +58,40 @@ def topics(
 
 
 @app.command(reads=True)
-def export(ctx: typer.Context, topic: TopicOption = None) -> None:
+def export(
+    ctx: typer.Context,
+    topic: TopicOption = None,
+    acls: Annotated[bool, typer.Option("--acls", help="Add the ACLs. With --topic, only those topics' own.")] = False,
+    quotas: Annotated[bool, typer.Option("--quotas", help="Add the client quotas.")] = False,
+) -> None:
     """Print the topics and their settings as a file.
 
     `diff` and `apply` read this format.
 
     Example: bdops kafka topics export --topic 'orders*'
     """
+    from dataclasses import replace
+
+    from bdops.components.kafka.operations.access.collect import read_access
+    from bdops.components.kafka.operations.access.file import access_data
     from bdops.components.kafka.operations.topics.collect import export_topics
     from bdops.components.kafka.operations.topics.file import as_data, as_text
+    from bdops.components.kafka.snapshots.selection import Selection
     from bdops.core.report import Column, Report, Table
 
     session = get_session(ctx)
-    specs = export_topics(session.deployment("kafka", None), topic, session.timeout_s)
+    deployment = session.deployment("kafka", None)
+    specs = export_topics(deployment, topic, session.timeout_s)
+    access = read_access(deployment, session.timeout_s, acls=acls, quotas=quotas)
+    if access.acls:
+        access = replace(access, acls={t: acl for t, acl in access.acls.items() if Selection(topic=topic).has_acl(acl)})
+    sections = access_data(access)
     if session.output in ("table", "yaml"):
-        sys.stdout.write(as_text(specs))
+        sys.stdout.write(as_text(specs, sections))
     else:
         rows = [{"topic": name, **body} for name, body in as_data(specs)["topics"].items()]
-        session.show(Report(tables=(Table(name="topics", columns=(Column("topic"),), rows=rows),)))
+        table = Table(name="topics", columns=(Column("topic"),), rows=rows)
+        session.show(Report(facts=sections, tables=(table,)))
 
 
 @app.command(reads=True)
@@ -81,21 +99,27 @@ def diff(
     ctx: typer.Context,
     file: File = None,
     file_option: FileOption = None,
-    whole: Annotated[bool, typer.Option("--all", help="Also report the topics that the file lacks.")] = False,
+    whole: Annotated[bool, typer.Option("--all", help="Also report what the file's sections lack.")] = False,
     detailed_exitcode: Annotated[
         bool, typer.Option("--detailed-exitcode", help="Exit 6 when anything differs.")
     ] = False,
 ) -> None:
-    """Compare the cluster's topics with a file.
+    """Compare topics, ACLs and quotas with a file.
 
     The result shows what `apply` would do about each difference.
 
     Example: bdops kafka topics diff topics.yaml --detailed-exitcode
     """
+    from bdops.components.kafka.operations.access.collect import read_access
+    from bdops.components.kafka.operations.access.difference import with_access
     from bdops.components.kafka.operations.topics import collect
+    from bdops.core.report import Report
 
-    session, wanted = get_session(ctx), _read_topics_file(file, file_option)
-    report = collect.diff(session.deployment("kafka", None), wanted, session.timeout_s, whole=whole)
+    session, (wanted, access) = get_session(ctx), _read_topics_file(file, file_option)
+    deployment = session.deployment("kafka", None)
+    report = Report() if wanted is None else collect.diff(deployment, wanted, session.timeout_s, whole=whole)
+    live = read_access(deployment, session.timeout_s, acls=access.acls is not None, quotas=access.quotas is not None)
+    report = with_access(report, access, live, whole=whole)
     session.show(report)
     if detailed_exitcode and report.status == "warning":
         session.exit_code = ExitCode.CHANGES_PENDING
@@ -108,23 +132,34 @@ def apply(
     file_option: FileOption = None,
     delete: Annotated[
         list[str] | None,
-        typer.Option("--delete", metavar="TOPIC", help="Delete this topic, which the file lacks. May be repeated."),
+        typer.Option(
+            "--delete",
+            metavar="TOPIC",
+            help="Delete this topic, or the ACLs in acl=PATTERN, which the file lacks. May be repeated.",
+        ),
     ] = None,
     accept_risk: AcceptRisk = None,
     detailed_exitcode: DetailedExitcode = False,
 ) -> None:
-    """Create and change topics to match a file.
+    """Make topics, ACLs and quotas match a file.
 
-    This deletes only what --delete names. `bdops jobs undo` restores the previous settings.
+    This deletes only what --delete names. `bdops jobs undo` restores the previous settings, ACLs and quotas.
 
     Example: bdops kafka topics apply topics.yaml --dry-run
     """
+    from bdops.components.kafka.operations.access.apply import plan_apply as plan_access
     from bdops.components.kafka.operations.topics.apply import plan_apply
 
-    session, wanted, to_delete = get_session(ctx), _read_topics_file(file, file_option), sorted(set(delete or ()))
+    session, (wanted, access) = get_session(ctx), _read_topics_file(file, file_option)
+    # A topic's name cannot contain `=`.
+    to_delete = sorted({word for word in delete or () if not word.startswith("acl=")})
+    acls = [word.removeprefix("acl=") for word in delete or () if word not in to_delete]
     run_with_loss(
         session,
-        lambda deployment, _: plan_apply(deployment, wanted, to_delete, session.say),
+        lambda deployment, _: (
+            plan_apply(deployment, wanted or {}, to_delete, session.say)
+            + plan_access(deployment, access, acls, session.say)
+        ),
         topics=to_delete,
         loss=f"This deletes {format_list(to_delete)}, with all records.",
         risks=accept_risk,
@@ -132,8 +167,12 @@ def apply(
     )
 
 
-def _read_topics_file(argument: Path | None, option: Path | None) -> dict[str, TopicSpec]:
-    """Read the topics file. Raises UsageError unless exactly one is given, or ConfigError (TOPICS_INVALID)."""
+def _read_topics_file(argument: Path | None, option: Path | None) -> tuple[dict[str, TopicSpec] | None, Access]:
+    """Return the file's topics, which are None without that section, and its ACLs and quotas.
+
+    Raises UsageError unless exactly one file is given, or ConfigError (TOPICS_INVALID).
+    """
+    from bdops.components.kafka.operations.access.file import parse_access
     from bdops.components.kafka.operations.topics.file import invalid, parse_topics_file
     from bdops.user_files.yaml_data import origin_of
     from bdops.user_files.yaml_source import parse_yaml, read_text
@@ -148,4 +187,9 @@ def _read_topics_file(argument: Path | None, option: Path | None) -> dict[str, T
         problems.append(e)
     if problems:
         raise ConfigErrors([invalid(e.message, e.where or str(file), e.hint) for e in problems])
-    return parse_topics_file(data, lambda path: str(origin_of(data, path) or file))
+
+    def where(path: Sequence[str | int]) -> str:
+        return str(origin_of(data, path) or file)
+
+    specs = parse_topics_file(data, where)
+    return specs if "topics" in data else None, parse_access(data, where)

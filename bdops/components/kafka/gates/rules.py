@@ -14,6 +14,10 @@ RULES: Mapping[str, str] = {
     "KAFKA_TOPIC_IN_USE": "the topic to delete has readers or writes from the last hour, or this is unknown",
     "KAFKA_SETTINGS_UNVERIFIED": "a broker does not respond, so a change of settings cannot be evaluated or read back "
     "there",
+    "KAFKA_ACL_OWN_USER": "a change of ACLs takes a permission from bdops' own user",
+    "KAFKA_ACL_BROKER_USER": "a change of ACLs takes a permission from a user that may be the brokers'",
+    "KAFKA_ACL_DEFAULT": "`allow.everyone.if.no.acl.found` is set, and a resource gets its first ACL or loses its last",
+    "KAFKA_QUOTA_CHANGED": "the quota was changed since planning",
     "KAFKA_VOTERS_UNREAD": "the metadata quorum has no leader, or no broker can reach it",
     "KAFKA_VOTERS_CHANGED": "another directory has become the controller's voter since planning",
     "KAFKA_VOTERS_JOINER": "the new voter is not running, or has not caught up with the metadata log",

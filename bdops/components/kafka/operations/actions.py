@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
+from bdops.components.kafka.operations.access import apply as access
+from bdops.components.kafka.operations.access.plan import CHANGE_ACLS, CHANGE_QUOTA
 from bdops.components.kafka.operations.elections import elect
 from bdops.components.kafka.operations.elections.plan import ELECT_EMPTY, ELECT_STALE
 from bdops.components.kafka.operations.offsets import delete, reset
@@ -43,6 +45,7 @@ OPERATIONS: Mapping[str, Operation] = {
     ABORT: Operation(abort.abort, abort.obstacles),
     reload_tls.RELOAD_TLS: Operation(reload_tls.reload, describe_remains=reload_tls.remove_temporary),
     **dict.fromkeys(ACTIONS, Operation(apply.apply, apply.obstacles)),
+    **dict.fromkeys((CHANGE_ACLS, CHANGE_QUOTA), Operation(access.apply, apply.obstacles)),
     **dict.fromkeys((ELECT_STALE, ELECT_EMPTY), Operation(elect.elect, elect.obstacles, elect.describe_remains)),
     **dict.fromkeys((ADD_VOTER, REMOVE_VOTER), Operation(voters.perform, voters.obstacles)),
 }
@@ -52,6 +55,8 @@ UNDO_NOTES: Mapping[str, str] = {
     **dict.fromkeys((RESET, DELETE), "The group's previous offsets are restored, as far as those records still exist."),
     CREATE: "New topics are kept.",
     CHANGE: "The previous topic settings are restored. New partitions are kept.",
+    CHANGE_ACLS: "The added ACLs are deleted, and the deleted ones are added again.",
+    CHANGE_QUOTA: "The previous quotas are restored.",
     DELETE_TOPIC: "A deleted topic and its records cannot be restored.",
     reload_tls.RELOAD_TLS: "To return to the old certificates, restore the old keystore files and reload again.",
     ABORT: "An aborted transaction cannot be restored.",
@@ -61,7 +66,7 @@ UNDO_NOTES: Mapping[str, str] = {
 
 
 def obstacles(deployment: Deployment, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
-    """Run a step's gate. The job's first step evaluates all steps, so that a job is not refused halfway."""
+    """Run a step's gate. The first step evaluates all that share its gate, so that a job is not refused halfway."""
     operation = OPERATIONS[step.acts[-1]]
-    alike = [s for s in job if OPERATIONS.get(s.acts[-1]) is operation]
+    alike = [s for s in job if s.acts[-1] in OPERATIONS and OPERATIONS[s.acts[-1]].gate is operation.gate]
     return operation.gate(deployment, alike if alike[0].id == step.id else [step])

@@ -9,6 +9,8 @@ from functools import partial
 
 from bdops.components.kafka.client import queries
 from bdops.components.kafka.operations import restart
+from bdops.components.kafka.operations.access import apply as access
+from bdops.components.kafka.operations.access.plan import CHANGE_ACLS, CHANGE_QUOTA
 from bdops.components.kafka.operations.elections.plan import ELECT_EMPTY, ELECT_STALE, Election
 from bdops.components.kafka.operations.offsets import losses as offset_losses
 from bdops.components.kafka.operations.offsets import plan as offsets
@@ -58,6 +60,8 @@ def effects(deployment: Deployment) -> Mapping[str, Effect]:
         topics.CREATE: NoLoss("an existing topic is not replaced"),
         topics.CHANGE: Destroys("records that the new settings let Kafka drop", partial(_topic_change, deployment)),
         topics.DELETE: Destroys("a topic with its records", partial(_topic_deletion, deployment)),
+        CHANGE_ACLS: Destroys("ACLs, and the access of clients", partial(access.acl_losses, deployment)),
+        CHANGE_QUOTA: Destroys("the previous quota", access.quota_losses),
         RESTORE: Destroys("settings, quotas, ACLs, offsets and named topics", partial(restore_losses, deployment)),
         **SNAPSHOT_EFFECTS,
     }

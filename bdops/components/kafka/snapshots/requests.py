@@ -173,10 +173,12 @@ def _codes(acl: Mapping[str, str]) -> tuple[int, int, int, int]:
 
 def _raise_for_acls(acls: Sequence[Mapping[str, str]], results: Iterable[Any], verb: str) -> None:
     for acl, result in zip(acls, results, strict=True):
-        raise_for(result.error_code, result.error_message, f"{verb} ACL: {acl_text(acl)}")
+        raise_for(result.error_code, result.error_message, f"{verb} ACL: {acl_text(acl)}", needs="Alter on the cluster")
 
 
-def alter_quotas(connection: Connection, quotas: Sequence[Mapping[str, Any]], deadline: float) -> None:
+def alter_quotas(
+    connection: Connection, quotas: Sequence[Mapping[str, Any]], deadline: float, *, validate_only: bool = False
+) -> None:
     """Change client quotas. A value of None in `changes` removes that quota."""
     entry = AlterClientQuotasRequest.EntryData
     request = AlterClientQuotasRequest(
@@ -190,10 +192,11 @@ def alter_quotas(connection: Connection, quotas: Sequence[Mapping[str, Any]], de
             )
             for quota in quotas
         ],
-        validate_only=False,
+        validate_only=validate_only,
     )
     for quota, result in zip(quotas, connection.call(request, deadline=deadline).entries, strict=True):
-        raise_for(result.error_code, result.error_message, f"set the quota of {quota_text(quota['entity'])}")
+        action = f"set the quota of {quota_text(quota['entity'])}"
+        raise_for(result.error_code, result.error_message, action, needs="AlterConfigs on the cluster")
 
 
 def coordinator(connection: Connection, group: str, deadline: float) -> int:

@@ -10,6 +10,7 @@ from bdops.components.kafka.client import alter
 from bdops.components.kafka.client.connection import Connection, Unsupported
 from bdops.components.kafka.facts.min_isr import is_capped
 from bdops.components.kafka.facts.topic_ids import require_same_ids
+from bdops.components.kafka.operations.access import apply as access
 from bdops.components.kafka.operations.topics import plan
 from bdops.components.kafka.operations.topics.collect import live_topics
 from bdops.components.kafka.operations.topics.difference import LiveTopic, changed_settings, differences
@@ -69,7 +70,11 @@ def plan_apply(
 
 
 def plan_undo(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
-    """Plan the return to the topic settings from before these steps."""
+    """Plan the return to the topic settings, ACLs and quotas from before these steps."""
+    return _undo_settings(deployment, steps) + access.plan_undo(deployment, steps)
+
+
+def _undo_settings(deployment: Deployment, steps: Sequence[Step]) -> tuple[Target, ...]:
     changes = [step_arguments(step, Change) for step in steps if CHANGE in step.acts]
     if not changes:
         return ()
@@ -87,8 +92,14 @@ def _now_ms() -> int:
 
 
 def obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
-    """Run the gate against the current topics."""
-    changes = [(step.acts[-1], step_arguments(step, Change)) for step in steps]
+    """Run the gate against the current topics, ACLs and quotas."""
+    return _topic_obstacles(deployment, steps) + access.obstacles(deployment, steps)
+
+
+def _topic_obstacles(deployment: Deployment, steps: Sequence[Step]) -> tuple[Reason, ...]:
+    changes = [(step.acts[-1], step_arguments(step, Change)) for step in steps if step.acts[-1] in plan.ACTIONS]
+    if not changes:
+        return ()
     names = [change.topic for _, change in changes]
     deadline = time.monotonic() + request_timeout(TIMEOUT_S)
     with opened_brokers(deployment, TIMEOUT_S) as brokers:

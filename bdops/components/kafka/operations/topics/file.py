@@ -1,4 +1,4 @@
-"""Parse and write the topics file.
+"""Parse and write the topics file. `operations.access.file` has its sections `acls` and `quotas`.
 
 topics:
   orders: {partitions: 12, replicas: 3, settings: {retention.ms: 7d, segment.ms: default}}
@@ -18,12 +18,14 @@ import yaml
 from bdops.components.kafka.snapshots.restore import TEMPORARY
 from bdops.core.units import parse_age, parse_duration, parse_size
 from bdops.errors import ConfigError, ConfigErrors
+from bdops.inventory.problems import spelling_hint
 from bdops.user_files.reading import reject_newer_version
 
 VERSION = 1
 DEFAULT = "default"
 """The value that removes a topic's own setting, so that it follows the broker default."""
 
+_SECTIONS = ("topics", "acls", "quotas")
 _KEYS = ("partitions", "replicas", "settings")
 _NAME = re.compile(r"(?!\.\.?$)[a-zA-Z0-9._-]{1,249}")
 """The rule of Kafka's Topic.validate."""
@@ -32,7 +34,7 @@ _UNITS = {"ms": {"d": 86_400_000, "h": 3_600_000}, "bytes": {"GiB": 2**30, "MiB"
 """The units for writing values, by the last word of their key."""
 _EXAMPLE = "Run `bdops kafka topics export` for an example."
 
-Where = Callable[[Sequence[str]], str]
+Where = Callable[[Sequence[str | int]], str]
 """Returns the file and line for a path of keys."""
 
 
@@ -56,11 +58,15 @@ def parse_topics_file(data: Any, where: Where) -> dict[str, TopicSpec]:
     if isinstance(data, dict) and "version" in data:
         reject_newer_version(data["version"], VERSION, "the topics file", where(("version",)), code="TOPICS_INVALID")
         data = {key: value for key, value in data.items() if (key, value) != ("version", VERSION)}
-    if not isinstance(data, dict) or set(data) != {"topics"} or not isinstance(data["topics"], dict):
-        raise invalid("the file must have the one key `topics`, with the topics by name", where(()), _EXAMPLE)
+    if not isinstance(data, dict) or not data:
+        raise invalid("the file must have the key `topics`, `acls` or `quotas`", where(()), _EXAMPLE)
+    if unknown := [key for key in data if key not in _SECTIONS]:
+        raise invalid(f"unknown key {unknown[0]}", where(unknown[:1]), spelling_hint(unknown[0], _SECTIONS, "keys"))
+    if not isinstance(topics := data.get("topics", {}), dict):
+        raise invalid("`topics` must have the topics by name", where(("topics",)), _EXAMPLE)
     problems = [
         invalid(f"{name}: {message}", where(("topics", name, *path)), hint)
-        for name, body in data["topics"].items()
+        for name, body in topics.items()
         for path, message, hint in _problems(name, body)
     ]
     if problems:
@@ -72,7 +78,7 @@ def parse_topics_file(data: Any, where: Where) -> dict[str, TopicSpec]:
             settings={key: parse_value(key, value) for key, value in (body.get("settings") or {}).items()},
             where=where(("topics", name)),
         )
-        for name, body in data["topics"].items()
+        for name, body in topics.items()
     }
 
 
@@ -168,5 +174,7 @@ def as_data(topics: Mapping[str, TopicSpec]) -> dict[str, Any]:
     return {"topics": {name: body(topics[name]) for name in sorted(topics)}}
 
 
-def as_text(topics: Mapping[str, TopicSpec]) -> str:
-    return yaml.safe_dump(as_data(topics), sort_keys=False, width=120)
+def as_text(topics: Mapping[str, TopicSpec], sections: Mapping[str, Any] | None = None) -> str:
+    """Return the file for these topics, followed by the data of other sections."""
+    text = yaml.safe_dump(as_data(topics), sort_keys=False, width=120)
+    return text + (yaml.safe_dump(sections, sort_keys=False, width=120, default_flow_style=None) if sections else "")

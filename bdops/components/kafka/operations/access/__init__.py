@@ -1,0 +1,1 @@
+"""The `acls` and `quotas` sections of the topics file."""
