@@ -115,6 +115,7 @@ def add_change_commands(app: App, system: DynamicSettings) -> None:
         servers = system.servers(deployment)
         with closing(system.open_store(deployment)) as store:
             wanted = read_document(file, store, servers)
+            store.require_known({key for values in wanted.values() for key in values})
             report = diff_report(store, _read_all(store, servers), wanted)
         session.show(report)
         if detailed_exitcode and report.status == "warning":

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from typing import Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 Level = Literal["own", "cluster", "static"]
 
@@ -66,8 +66,12 @@ def resolve(configs: Configs, key: str) -> str | None:
 
 def with_values(configs: Configs, level: Level, values: Mapping[str, str | None]) -> Configs:
     """Return the settings with other values at one level. None removes a value."""
-    changed = {key: replace(configs.get(key, UNSET), **{level: value}) for key, value in values.items()}  # type: ignore[arg-type]
-    return {**configs, **changed}
+    result = dict(configs)
+    for key, value in values.items():
+        changes: dict[str, Any] = {level: value}
+        entry = replace(configs.get(key, UNSET), **changes)
+        result[key] = replace(entry, value=entry.configured)
+    return result
 
 
 class Listener(NamedTuple):

@@ -78,8 +78,9 @@ def _next_size(nodes: Nodes, change: Change, key: str) -> str | None:
     if key not in THREAD_POOLS:
         return None
     after = predict(nodes, [change])
+    # The limit applies to the running size, which is not the stored one after a rejected update.
     sizes = [
-        (pool_size(resolve(nodes[name], key)), pool_size(resolve(after[name], key)))
+        (pool_size(nodes[name].get(key, UNSET).value), pool_size(after[name][key].value))
         for name in affected(nodes, change.scope, key)
     ]
     pairs = [(now, goal) for now, goal in sizes if now and goal]
