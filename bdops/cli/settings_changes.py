@@ -13,6 +13,7 @@ import typer
 
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode, Soak, accepted_risks, plan_and_run
 from bdops.cli.session import get_session
+from bdops.cli.settings import parse_assignments
 from bdops.core.units import format_list
 from bdops.errors import ExitCode, StateUnknown, UsageError
 
@@ -156,22 +157,17 @@ def _set(
         if not scopes:
             raise UsageError(f"--on {on}: this selects no {system.own_role}")
     with closing(system.open_store(selection.deployment)) as store:
-        wanted = dict.fromkeys(scopes, _parse_assignments(store, assignments))
+        wanted = dict.fromkeys(scopes, _parse_values(store, assignments))
         _run(session, system, store, wanted, on, soak_s, risks, detailed_exitcode=detailed_exitcode)
 
 
-def _parse_assignments(store: SettingStore, assignments: Sequence[str]) -> Values:
+def _parse_values(store: SettingStore, assignments: Sequence[str]) -> Values:
     from bdops.server_settings.document import parse_value
 
     values: dict[str, str | None] = {}
-    for number, assignment in enumerate(assignments, 1):
-        key, separator, value = assignment.partition("=")
-        if not separator or not (key := key.strip()):
-            raise UsageError(f"argument {number} is not KEY=VALUE", hint="Quote a value that contains spaces.")
-        if key in values:
-            raise UsageError(f"{key} is given twice")
+    for key, value in parse_assignments(assignments).items():
         try:
-            values[key] = parse_value(store, key, value.strip())
+            values[key] = parse_value(store, key, value)
         except ValueError as e:
             raise UsageError(f"{key}: {e}") from None
     return values

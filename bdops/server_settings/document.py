@@ -122,9 +122,16 @@ def as_data(store: SettingStore, levels: Levels, servers: Mapping[str, str]) -> 
     return {"settings": section(CLUSTER), **({"servers": own} if own else {})}
 
 
+class _Dumper(yaml.SafeDumper):
+    """Also quotes the texts that are numbers only in YAML 1.2, which the reader follows."""
+
+
+_Dumper.add_implicit_resolver("tag:yaml.org,2002:int", re.compile(r"0o[0-7]+$"), ["0"])
+
+
 def as_text(data: Mapping[str, Any]) -> str:
     """Serialize the file's data."""
-    return yaml.safe_dump(data, sort_keys=False, width=120)
+    return yaml.dump(data, Dumper=_Dumper, sort_keys=False, width=120)
 
 
 def diff_report(store: SettingStore, levels: Levels, wanted: Levels) -> Report:

@@ -211,3 +211,29 @@ def test_an_undo_after_a_kill_restores_every_level(
     undone = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes")
     assert undone.returncode == 0, undone.stderr
     assert levels(lab) == before
+
+
+@pytest.mark.thorough  # restarts a broker twice
+def test_a_rollout_has_the_same_rules_and_is_read_back(lab: Lab, bdops: Bdops, topics) -> None:
+    rollout = ("kafka", "settings", "rollout", "--on", "node4", "--yes", "-o", "json")
+    file = kafka.config_file(lab, "node4")
+    text = file.read_text()
+    assert INHERITS in refused_topics(bdops(*rollout, "log.retention.hours=1"))["KAFKA_TOPIC_RETENTION"]
+    assert refusal(bdops(*rollout, "offsets.retention.minutes=60"))["code"] == "DATA_LOSS"
+    assert file.read_text() == text
+    done = succeeded(bdops(*rollout, "queued.max.requests=400"))
+    assert findings(bdops) == {"KAFKA_SETTINGS_DIFFER": {"node4:queued.max.requests"}, "KAFKA_RESTART_PENDING": set()}
+    succeeded(bdops("jobs", "undo", done["job"], "--yes", "-o", "json"))
+    assert file.read_text() == text
+
+
+@pytest.mark.thorough  # waits for a start that fails
+def test_a_rollout_of_a_value_that_prevents_the_start_touches_one_broker(lab: Lab, bdops: Bdops) -> None:
+    texts, pids = [kafka.config_file(lab, host).read_text() for host in kafka.HOSTS], job_control.pids(lab, "kafka")
+    ran = bdops("kafka", "settings", "rollout", "queued.max.requests=-5", "--yes")
+    job_control.abort_open(lab, bdops)
+    assert ran.returncode == 7, ran.stderr
+    assert [kafka.config_file(lab, host).read_text() for host in kafka.HOSTS] == texts
+    now = job_control.pids(lab, "kafka")
+    assert (all(now.values()), sum(now[name] != pids[name] for name in pids)) == (True, 1)
+    kafka_client.await_in_sync(lab)
