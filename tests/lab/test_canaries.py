@@ -51,6 +51,8 @@ ARGUMENTS = {
     "kafka reset-offsets": "{group} --to latest", "kafka delete-offsets": "{group}",
     "kafka leaders elect-stale": "orders-0", "kafka leaders elect-empty": "orders-0", "kafka leaders move-away": "4",
     "kafka topics diff": "{folder}/topics.yaml", "kafka topics apply": "{folder}/topics.yaml",
+    "kafka settings set": "log.cleaner.backoff.ms=16s", "kafka settings rollout": "queued.max.requests=400",
+    "settings diff": "{folder}/settings.yaml", "settings apply": "{folder}/settings.yaml",
     "kafka voters add": "node1", "kafka voters remove": "3", "kafka voters replace": "node3",
     "kafka transactions abort": "orders-0",
     "es drain": "node3", "es undrain": "node3", "es why": "{index}", "es repository clean-up": "{repository}",
@@ -172,6 +174,7 @@ def plant_in_files(secured: Secured, systems: list[str]) -> tuple[Path, dict[str
             file.write(line)
     (folder / "new.properties").write_text(f"broker.id=1\nssl.keystore.password={CANARY} new {CANARY}\n")
     (folder / "hosts.ini").write_text(f"[kafka]\nk1 ansible_ssh_pass={CANARY} db=postgres://u:{CANARY}@db/x\n")
+    (folder / "settings.yaml").write_text("settings: {}\n")
     (folder / "topics.yaml").write_text("version: 1\ntopics:\n  fresh: {partitions: 1, replicas: 3}\n")
 
     def with_files(component: dict[str, Any], hosts: object) -> None:

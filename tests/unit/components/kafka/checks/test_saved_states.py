@@ -19,8 +19,8 @@ from bdops.errors import ConfigError
 from tests.support.answers import checks_of
 from tests.support.kafka.saved_states import DATA, MISSING_4, of, state
 
-ALL = {c.code for c in COMPONENT.checks} - {"KAFKA_SERVER_LOG"}
-"""The log check is excluded, because these states have no logs."""
+ALL = {c.code for c in COMPONENT.checks} - {"KAFKA_SERVER_LOG", "KAFKA_SETTINGS_DIFFER", "KAFKA_RESTART_PENDING"}
+"""Three checks do not apply, because these states have no logs and no server settings."""
 
 
 NODE4 = {"prod/kafka/node4"}
