@@ -288,6 +288,10 @@ def accepted_risks(components: Sequence[str], codes: Collection[str] | None) -> 
 
     known = {rule: meaning for name in components for rule, meaning in component_of(name).gate_rules.items()}
     known |= LOSS_RULES
+    if not known.keys() >= set(codes):
+        from bdops.upgrades.preflight import acceptable_rules
+
+        known |= {rule: meaning for name in components for rule, meaning in acceptable_rules(name).items()}
     for code in codes:
         if code not in known:
             near = get_close_matches(code.upper(), known, n=1)

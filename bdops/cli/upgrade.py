@@ -98,7 +98,7 @@ def add_upgrade(app: App, component: str, example: str, *, finalizes: bool = Fal
         session = get_session(ctx)
         if no_snapshot and destination:
             raise UsageError("--destination cannot be combined with --no-snapshot")
-        accepted = _accepted(component, accept_risk or ())
+        accepted = accepted_risks([component], accept_risk)
         require_valid_commands(run, undo, accepted)
         request = UpgradeRequest(
             to=to,
@@ -148,20 +148,10 @@ def add_upgrade(app: App, component: str, example: str, *, finalizes: bool = Fal
             accept_risk: AcceptRisk = None,
             detailed_exitcode: DetailedExitcode = False,
         ) -> None:
-            accepted = _accepted(component, accept_risk or ())
+            accepted = accepted_risks([component], accept_risk)
             _finalize(get_session(ctx), component, selector, accepted, detailed_exitcode=detailed_exitcode)
 
     app.add_typer(group, name="upgrade")
-
-
-def _accepted(component: str, codes: Collection[str]) -> tuple[str, ...]:
-    """Validate `--accept-risk`, which also takes the preflight's rules."""
-    from bdops.upgrades.catalog import read_catalog
-    from bdops.upgrades.preflight import SERVER_VERSIONS
-
-    own = {SERVER_VERSIONS, *read_catalog(component).rules}
-    accepted_risks([component], [code for code in codes if code not in own])
-    return tuple(codes)
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from bdops.core.gate import Permission, Reason, evaluate
 from bdops.core.gate import describe as describe_reason
 from bdops.core.units import format_list
 from bdops.errors import BdopsError, Refused
-from bdops.upgrades.catalog import Catalog, Rule
+from bdops.upgrades.catalog import Catalog, Rule, read_catalog
 from bdops.upgrades.upgrader import Concern, Upgrade, Upgrader
 from bdops.upgrades.versions import is_older, is_valid_target, release_line
 
@@ -36,7 +36,7 @@ SHARED_RULES: Mapping[str, Rule] = {
             "To roll back an upgrade, run `bdops jobs undo` with the ID of its job.",
         ),
         (UNSUPPORTED, "there is no rolling upgrade between these versions", "Upgrade in several steps."),
-        (SERVER_VERSIONS, "every server must report its version", "Start the servers that are down."),
+        (SERVER_VERSIONS, "the version of a server is unknown", "Start the servers that are down."),
         (RESTART_BLOCKED, "a safety check would refuse to stop a server", "List the reasons with `can-stop`."),
     )
 }
@@ -100,6 +100,15 @@ def require_passed(results: Sequence[CheckResult], catalog: Catalog, accepted: C
     raise error
 
 
+def acceptable_rules(component: str) -> dict[str, str]:
+    """Return the preflight's rules for `--accept-risk`, with their meanings. A component may have no upgrades."""
+    try:
+        rules = {SERVER_VERSIONS: SHARED_RULES[SERVER_VERSIONS], **read_catalog(component).rules}
+    except FileNotFoundError:
+        return {}
+    return {code: rule.summary for code, rule in rules.items() if rule.severity != "notice"}
+
+
 def describe(result: CheckResult) -> str:
     """Describe a result in one line, with its first objects."""
     objects = format_list([f"{finding.object}: {finding.detail}" for finding in result.objects], 3)
@@ -139,8 +148,8 @@ def _result(code: str, rule: Rule, subject: str, concerns: Sequence[Concern]) ->
         Finding(c.object, Severity.UNKNOWN if c.unknown else Severity(rule.severity), c.detail) for c in concerns
     )
     severity = worst(finding.severity for finding in findings)
-    is_unknown = all(concern.unknown for concern in concerns)
-    summary = f"could not be checked: {rule.summary}" if is_unknown else rule.summary
+    is_unchecked = code != SERVER_VERSIONS and all(concern.unknown for concern in concerns)
+    summary = f"could not be checked: {rule.summary}" if is_unchecked else rule.summary
     result = CheckResult(code=code, severity=severity, subject=subject, summary=summary, objects=findings)
     return result.with_advice([Hint(general_cause(code), rule.advice)])
 

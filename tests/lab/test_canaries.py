@@ -43,6 +43,8 @@ ARGUMENTS = {
     "stop": "node1", "start": "node1", "can-stop": "node1", "log": "{log}", "state save": "{out}.state",
     "snapshot show": "{snapshot}", "snapshot hold": "{snapshot} --reason test", "snapshot release": "{snapshot}",
     "snapshot prune": "--keep 7d", "snapshot diff": "{snapshot}", "snapshot restore": "{snapshot}",
+    "zk upgrade": "--to 3.9 --run true", "zk upgrade check": "--to 3.9", "kafka upgrade": "--to 4.3 --run true",
+    "kafka upgrade check": "--to 4.3", "es upgrade": "--to 8.19 --run true", "es upgrade check": "--to 8.19",
     "zk tree": "--depth 2", "zk snapshot export": "{out}.export --root /zookeeper",
     "zk snapshot import": "{folder}/export.json --under /copy", "zk members add": "node4", "zk members remove": "3",
     "zk members replace": "3 node4",

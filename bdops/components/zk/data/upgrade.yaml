@@ -2,14 +2,14 @@
 releases: ["3.4", "3.5", "3.6", "3.7", "3.8", "3.9"]
 
 paths:
-  - old: ["3.5", "3.9"]
-    new: ["3.5", "3.9"]
-    rollback: always
-    source: ZooKeeper release notes 3.6.0 to 3.9.0
+  - {old: ["3.7", "3.9"], new: ["3.7", "3.9"], rollback: always, source: ZooKeeper 3.9.0 release announcement}
+  - {old: ["3.6", "3.8"], new: ["3.6", "3.8"], rollback: always, source: ZooKeeper 3.8.0 release announcement}
+  - {old: ["3.5", "3.6"], new: ["3.5", "3.6"], rollback: always, source: ZooKeeper 3.6.0 release announcement}
+  - {old: ["3.4", "3.4"], new: ["3.4", "3.4"], rollback: always, source: a patch release}
   - old: ["3.4.6", "3.4"]
-    new: ["3.4", "3.6"]
-    rollback: always
-    source: ZooKeeper Dynamic Reconfiguration, "Upgrading to 3.5.0"; ZooKeeper Upgrade FAQ
+    new: ["3.5", "3.5"]
+    rollback: never  # 3.4 does not know the transaction types that 3.5 writes for newer clients.
+    source: ZooKeeper Dynamic Reconfiguration, "Upgrading to 3.5.0"
 
 rules:
   ZK_UPGRADE_SNAPSHOT_TRUST_EMPTY:

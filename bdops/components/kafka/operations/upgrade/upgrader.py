@@ -22,7 +22,7 @@ from bdops.components.kafka.state import KafkaState
 from bdops.errors import Refused, StateUnknown
 from bdops.upgrades.java import on_older_java
 from bdops.upgrades.upgrader import Concern, Conditions, Unfinalized, Upgrade, Upgrader
-from bdops.upgrades.versions import is_older, numbers
+from bdops.upgrades.versions import is_older, matches, numbers
 
 if TYPE_CHECKING:
     from bdops.components.kafka.snapshots.repository import KafkaRepository
@@ -118,6 +118,8 @@ class KafkaUpgrader(Upgrader[KafkaState]):
         )
 
     def rollback_obstacle(self, state: KafkaState, version: str) -> str | None:
+        if any(matches(running, version) for running in self.versions(state).values()):
+            return None
         if KafkaView(state).by_zookeeper:
             in_use = self._newest_protocol(state)
             return f"{PROTOCOL} is {in_use}" if is_older(version, in_use) else None
