@@ -280,14 +280,13 @@ def test_one_that_does_not_come_back_pauses_the_job_with_the_end_of_its_log(
     inventory["clusters"][lab.name]["components"]["es"]["restart"] = {"verify_timeout_s": 25}
     (tmp_path / "inventory.yaml").write_text(yaml.safe_dump(inventory))
     first = sorted(others_of(lab))[0]
-    starts, args = job_control.spawns(lab, "es"), es.config_dir(lab, first) / "server-args"
-    good = args.read_bytes()
-    settings = {**es.node_settings(lab, first), "no.such.setting": "1"}
-    args.write_bytes(es.server_args(settings, es.config_dir(lab, first), es.log_dir(lab, first)))
+    starts, file = job_control.spawns(lab, "es"), es.config_file(lab, first)
+    good = file.read_text()
+    file.write_text(f"{good}no.such.setting: 1\n")
     try:
         done = bdops("es", "restart", "--yes", timeout_s=200, BDOPS_INVENTORY=str(tmp_path / "inventory.yaml"))
     finally:
-        args.write_bytes(good)
+        file.write_text(good)
     assert done.returncode == 7, done.stderr
     assert f"{name(lab, first)} is not back" in done.stderr
     assert {h: n > 0 for h, n in job_control.restarts(lab, "es", starts).items()} == {h: h == first for h in es.HOSTS}

@@ -65,5 +65,5 @@ RELEASES = (
 )
 
 
-def release_of(lab: Lab) -> EsRelease:
-    return cast(EsRelease, lab.release("es"))
+def release_of(lab: Lab, host: str | None = None) -> EsRelease:
+    return cast(EsRelease, lab.release("es", host))

@@ -1,13 +1,13 @@
 """Elasticsearch in the lab: three master-eligible nodes on node1 to node3, each with two data paths.
 
 The server runs directly, not through `bin/elasticsearch`. That launcher is a separate JVM, so signals would not reach
-the server, and it costs 100 MB and seconds of CPU per node. This module writes what the launcher would send to the
-server's standard input.
+the server, and it costs 100 MB and seconds of CPU per node. The module `launcher` takes its place.
 """
 
 from __future__ import annotations
 
 import shutil
+import sys
 import tempfile
 import zipfile
 from collections.abc import Mapping, Sequence
@@ -32,17 +32,20 @@ TRANSPORT_PORT = 9300
 HEAP_MB = 256
 START_S = 600
 
-FEED = 'rm -f "$1" && mkfifo -m 600 "$1" && exec <>"$1" && cat "$2" >"$1" && shift 2 && exec "$@"'
-"""Runs a program with a file's content on standard input, and keeps that open, because the server stops at its end."""
+FEED = (
+    'rm -f "$1" && mkfifo -m 600 "$1" && exec <>"$1" && '
+    '"$2" -m bdops.components.es.lab.launcher "$3" "$4" >"$1" && shift 4 && exec "$@"'
+)
+"""Runs a server with its settings on standard input, and keeps that open, because the server stops at its end."""
 
 
-def home(lab: Lab) -> Path:
-    """Return the distribution, which is unpacked once into the cache."""
+def home(lab: Lab, host: str | None = None) -> Path:
+    """Return the distribution that a host has installed, which is unpacked once into the cache."""
     from filelock import FileLock
 
-    release = release_of(lab)
+    release = release_of(lab, host)
     target = lab.cache / f"{release.product}-{release.version}"
-    archive = lab.artifact("es", release.product)
+    archive = lab.artifact("es", release.product, host)
     with FileLock(lab.cache / ".elasticsearch.lock"):
         if not target.is_dir():
             work = Path(tempfile.mkdtemp(prefix=".elasticsearch-", dir=lab.cache))
@@ -55,7 +58,7 @@ def home(lab: Lab) -> Path:
         if not lab.secure:
             return target
         if release.product == "opensearch":
-            plugin = lab.artifact("es", opensearch_users.PLUGIN)
+            plugin = lab.artifact("es", opensearch_users.PLUGIN, host)
             return es_stand_ins.with_plugin(target, partial(opensearch_users.install, plugin))
         return es_stand_ins.with_plugin(target, partial(es_stand_ins.install, lab, release.version))
 
@@ -113,36 +116,9 @@ def node_settings(lab: Lab, host: str) -> dict[str, str]:
         )
     elif release_of(lab).xpack:
         settings["xpack.security.enabled"] = "false"
-    if release_of(lab).modular:
-        settings["path.home"] = str(home(lab))
     if is_new(lab):
         settings["cluster.initial_master_nodes"] = ",".join(HOSTS)
     return settings
-
-
-def server_args(settings: Mapping[str, str], config: Path, logs: Path) -> bytes:
-    """Return what the launcher would write to the server's standard input.
-
-    In the order of `org.elasticsearch.bootstrap.ServerArgs` of 8.19: daemonize, quiet, no pid file, an empty
-    keystore (its class, format version 7, no password, no bytes, no entries, not closed), settings, two folders.
-    """
-    keystore = _text("org.elasticsearch.common.settings.KeyStoreWrapper") + (7).to_bytes(4, "big") + bytes(4)
-    pairs = b"".join(_text(key) + b"\0" + _text(value) for key, value in settings.items())
-    return bytes(3) + keystore + _length(len(settings)) + pairs + _text(str(config)) + _text(str(logs))
-
-
-def _text(text: str) -> bytes:
-    return _length(len(text)) + text.encode()
-
-
-def _length(number: int) -> bytes:
-    """Encode a variable-length integer as Elasticsearch does: seven bits per byte, the lowest first."""
-    out = bytearray()
-    while number > 127:
-        out.append(number & 127 | 128)
-        number >>= 7
-    out.append(number)
-    return bytes(out)
 
 
 def prepare(lab: Lab, say: ProgressCallback) -> None:
@@ -155,14 +131,17 @@ def prepare(lab: Lab, say: ProgressCallback) -> None:
         if lab.secure:
             es_users.write_certificate(lab, host, config)
             if release_of(lab).product == "opensearch":
-                opensearch_users.prepare(lab, config, home(lab))
+                opensearch_users.prepare(lab, config, home(lab, host))
             else:
                 es_users.prepare(lab, config)
         settings = node_settings(lab, host)
         _write(config_file(lab, host), "".join(f'{k}: "{v}"\n' for k, v in settings.items()).encode())
-        if release_of(lab).modular:
-            _write(config / "server-args", server_args(settings, config, log_dir(lab, host)))
-        shutil.copyfile(home(lab) / "config" / "log4j2.properties", config / "log4j2.properties")
+        install(lab, host)
+
+
+def install(lab: Lab, host: str) -> None:
+    """Unpack the host's version, and copy the one file that depends on it."""
+    shutil.copyfile(home(lab, host) / "config" / "log4j2.properties", config_dir(lab, host) / "log4j2.properties")
 
 
 def _write(file: Path, content: bytes) -> None:
@@ -177,7 +156,7 @@ def temp_dir(lab: Lab, host: str) -> Path:
 
 def java_command(lab: Lab, host: str) -> list[str]:
     """Return the server's JVM command, with the options that the launcher would add."""
-    release = release_of(lab)
+    release = release_of(lab, host)
     return [
         java.require_version(release.java),
         f"-Xms{HEAP_MB}m",
@@ -193,13 +172,13 @@ def java_command(lab: Lab, host: str) -> list[str]:
         "-Dlog4j2.disable.jmx=true",
         "-Djava.awt.headless=true",
         f"-Djava.io.tmpdir={temp_dir(lab, host)}",
-        *(_modular(lab) if release.modular else _classic(lab, host)),
+        *(_modular(lab, host) if release.modular else _classic(lab, host)),
     ]
 
 
-def _modular(lab: Lab) -> list[str]:
-    lib = home(lab) / "lib"
-    bridge = lib / "entitlement-bridge" / f"elasticsearch-entitlement-bridge-{release_of(lab).version}.jar"
+def _modular(lab: Lab, host: str) -> list[str]:
+    lib = home(lab, host) / "lib"
+    bridge = lib / "entitlement-bridge" / f"elasticsearch-entitlement-bridge-{release_of(lab, host).version}.jar"
     users = (
         "org.elasticsearch.entitlement,java.logging,java.net.http,java.naming,jdk.net,jdk.zipfs,jdk.management.agent"
     )
@@ -209,7 +188,8 @@ def _modular(lab: Lab) -> list[str]:
         f"--patch-module=java.base={bridge}",
         f"--add-exports=java.base/org.elasticsearch.entitlement.bridge={users}",
         "-Djava.locale.providers=SPI,COMPAT",
-        f"-Des.path.home={home(lab)}",
+        f"-Des.path.home={home(lab, host)}",
+        f"-Des.path.conf={config_dir(lab, host)}",
         "-Des.distribution.type=zip",
         "-Des.java.type=system",
         f"--module-path={lib}",
@@ -221,7 +201,7 @@ def _modular(lab: Lab) -> list[str]:
 
 def _classic(lab: Lab, host: str) -> list[str]:
     """Return the options for Elasticsearch 7 and OpenSearch, which use a class path and settings files."""
-    release, of = release_of(lab), home(lab)
+    release, of = release_of(lab, host), home(lab, host)
     short = "es" if release.product == "elasticsearch" else "opensearch"
     main = {"es": "elasticsearch.bootstrap.Elasticsearch", "opensearch": "opensearch.bootstrap.OpenSearch"}[short]
     # OpenSearch 3 has an agent of its own where the security manager was.
@@ -262,10 +242,10 @@ def programs(lab: Lab) -> Sequence[Program]:
 
 def _fed(lab: Lab, host: str) -> list[str]:
     """Return the command prefix that feeds a modular server its settings."""
-    if not release_of(lab).modular:
+    if not release_of(lab, host).modular:
         return []
-    pipe, settings = lab.folder_of("es", host) / "stdin", config_dir(lab, host) / "server-args"
-    return ["/bin/sh", "-c", FEED, "sh", str(pipe), str(settings)]
+    pipe = lab.folder_of("es", host) / "stdin"
+    return ["/bin/sh", "-c", FEED, "sh", str(pipe), sys.executable, str(config_dir(lab, host)), str(home(lab, host))]
 
 
 def serves(lab: Lab, host: str) -> bool:

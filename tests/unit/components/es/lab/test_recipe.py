@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from bdops.components.es.lab.faults import FAULTS
-from bdops.components.es.lab.servers import server_args
+from bdops.components.es.lab.launcher import expanded, server_args
 
 # Written by org.elasticsearch.bootstrap.ServerArgs of 8.19.21, with its keystore's one entry taken out.
 FROM_THE_SERVER = bytes.fromhex(
@@ -22,6 +24,13 @@ def test_the_arguments_are_those_of_the_launcher() -> None:
 def test_lengths_over_127_take_two_bytes() -> None:
     result = server_args({"k": "x" * 200}, Path("/c"), Path("/l"))
     assert b"\x01\x01k\x00\xc8\x01" + b"x" * 200 in result
+
+
+def test_placeholders_come_from_the_environment_another_setting_or_their_default() -> None:
+    settings = {"a": "${RACK}", "b": "x-${c}", "c": "1", "d": "${UNSET:2}"}
+    assert expanded(settings, {"RACK": "r1"}) == {"a": "r1", "b": "x-1", "c": "1", "d": "2"}
+    with pytest.raises(ValueError, match="UNSET"):
+        expanded({"a": "${UNSET}"}, {})
 
 
 def test_every_fault_names_the_checks_that_detect_it() -> None:
