@@ -7,9 +7,11 @@ import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import chain, takewhile
 
 from bdops.core.gate import Permission, evaluate
 from bdops.core.plan import SOAK, Phase, Step
+from bdops.core.restart_command import command_of
 from bdops.core.shell import quote
 from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
@@ -190,6 +192,7 @@ def _run_each_wave(
     streak = Streak()
     while waves:
         wave = [step for step in waves.pop(0) if not (run.state.step(step.id).done or streak.rules_out(step))]
+        wave = _put_needed_first(run, wave, waves)
         wave, later = _put_leaders_last(run, wave, waves, deferred)
         if later:
             waves.insert(_position_after_peers(later, waves), later)
@@ -245,6 +248,30 @@ def _reason_to_pause(
         error.exit_code = ExitCode.PAUSED
         error.hint = f"bdops jobs resume {quote(run.job_id)}"
     return error
+
+
+def _put_needed_first(run: Run, wave: list[Step], waves: list[list[Step]]) -> list[Step]:
+    """Return the wave to run now. If the driver needs a later restart first, take it out and put `wave` back.
+
+    Only restarts with a command change their order, and none passes another kind of step, such as a soak.
+    """
+
+    def is_movable(step: Step) -> bool:
+        is_fresh = not run.state.step(step.id).started
+        return step.component == wave[0].component and is_fresh and command_of(step) is not None
+
+    if not wave or not all(map(is_movable, wave)):
+        return wave
+    later = {s.instance: s for s in takewhile(is_movable, chain.from_iterable(waves)) if s.instance}
+    if not later:
+        return wave
+    needed = later.get(run.drivers[wave[0].component].needed_next([*(s.instance or "" for s in wave), *later]) or "")
+    if needed is None:
+        return wave
+    waves[:] = filter(None, (wave, *([step for step in steps if step is not needed] for steps in waves)))
+    for step in wave:
+        run.note("deferred", step=step.id, name=step.name, why=f"the cluster needs {needed.name} first")
+    return [needed]
 
 
 def _put_leaders_last(

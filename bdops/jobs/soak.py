@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from typing import Any
 
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.model import Deployment
@@ -55,8 +56,12 @@ def run_checks(deployment: Deployment) -> list[CheckResult]:
     from bdops.collect.survey import Subject, survey
 
     system = component(deployment.component)
-    system = replace(system, checks=tuple(check for check in system.checks if not check.expected_in_rollout))
-    subject = Subject(component=system, target=deployment)
+
+    def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> Any:
+        return system.in_rollout(system.read_state(deployment, timeout_s=timeout_s, readings=readings))
+
+    checks = tuple(check for check in system.checks if not check.expected_in_rollout)
+    subject = Subject(component=replace(system, checks=checks, read_state=read_state), target=deployment)
     return list(survey([subject], timeout_s=collection_timeout(READ_TIMEOUT_S), now=datetime.now(UTC)).results)
 
 

@@ -129,6 +129,8 @@ class Component(Generic[StateT]):
     """
     server_settings: SettingsSupport | None = None
     """How to read the servers' running settings and their files."""
+    in_rollout: Callable[[StateT], StateT] = lambda state: state
+    """Returns the state without the problems that only the rest of a rolling change can fix. A soak checks this one."""
 
 
 @dataclass(frozen=True, slots=True)

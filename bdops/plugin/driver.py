@@ -307,6 +307,13 @@ class Driver(Protocol[S]):
         """Return the targets for a `restart`, `stop` or `start` of these instances, in the component's order."""
         ...
 
+    def needed_next(self, instances: Collection[str]) -> str | None:
+        """Return the one of these instances that should restart before the others, if any. This may read the cluster.
+
+        The engine asks before each wave of restarts with a command.
+        """
+        ...
+
     def consequences(self, state: S, instances: Collection[str], verb: str) -> tuple[str, ...]:
         """Describe what clients will notice, with numbers: elections, failovers, loss of redundancy."""
         ...
@@ -422,6 +429,9 @@ class BaseDriver:
     def targets(self, state: Any, instances: Collection[str], verb: str) -> tuple[Target, ...]:
         """Return one target per instance, sorted by name."""
         return tuple(Target(name=name, acts=(verb,), instance=name) for name in sorted(instances))
+
+    def needed_next(self, instances: Collection[str]) -> str | None:
+        return None
 
     def consequences(self, state: Any, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return ()
