@@ -46,7 +46,7 @@ from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import SNAPSHOT_ACTIONS
 from bdops.transport.note_markers import NoteJobMarker
 from bdops.transport.ssh.pool import SshPool
-from bdops.upgrades.actions import UPGRADE_EFFECTS, UPGRADE_UNDO_NOTES, upgrade_actions
+from bdops.upgrades.actions import UPGRADE_EFFECTS, UPGRADE_UNDO_NOTES, require_rollback, upgrade_actions
 
 if TYPE_CHECKING:
     from bdops.components.zk.operations.reconfigure import Reconfigurer
@@ -167,6 +167,7 @@ class ZkDriver(BaseDriver):
 
     def require_undoable(self, state: ZkState, steps: Sequence[Step]) -> None:
         self._rollout.require_undoable(steps)
+        require_rollback(self.upgrader(), state, steps)
 
     def upgrader(self) -> ZkUpgrader:
         return ZkUpgrader(self, self.open_repository)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -83,7 +83,7 @@ class KafkaUpgrader(Upgrader[KafkaState]):
             "KAFKA_UPGRADE_TIMESTAMP_DIFFERENCE": lambda: configs.ignored_timestamp_limit(brokers(), topics()),
             "KAFKA_UPGRADE_TIMESTAMP_DEFAULT": lambda: configs.default_future_limit(brokers()),
             finalize.MIN_ISR_RULE: lambda: configs.own_min_isr(brokers()),
-            "KAFKA_UPGRADE_STALE_CONTROLLER": lambda: self._stale_controllers(cluster),
+            "KAFKA_UPGRADE_STALE_CONTROLLER": lambda: stale_controllers(cluster, self._registered_controllers(cluster)),
         }
 
     def snapshot(self, state: KafkaState, name: str, destination: str | None, request: RequestInfo) -> Sequence[Target]:
@@ -152,16 +152,17 @@ class KafkaUpgrader(Upgrader[KafkaState]):
         brokers = servers.server_configs(KafkaView(state), self._responding(state, "broker"))
         return max((broker.effective.get(PROTOCOL, "") for broker in brokers.values()), key=numbers)
 
-    def _stale_controllers(self, cluster: KafkaView) -> Iterator[Concern]:
-        state = cluster.state
-        if cluster.by_zookeeper or _metadata_level(state) < CONTROLLERS_REGISTER_FROM:
-            return
-        registered = servers.ask_any(self._responding(state, "controller"), registered_controllers, controller=True)
-        expected = {
-            node_id for name, node_id in cluster.node_ids.items() if "controller" in cluster.servers[name].roles
-        }
-        for node_id in sorted(registered - expected):
-            yield Concern(f"controller {node_id}", "is registered, and is not in the inventory")
+    def _registered_controllers(self, cluster: KafkaView) -> Collection[int]:
+        if cluster.by_zookeeper or _metadata_level(cluster.state) < CONTROLLERS_REGISTER_FROM:
+            return ()
+        return servers.ask_any(self._responding(cluster.state, "controller"), registered_controllers, controller=True)
+
+
+def stale_controllers(cluster: KafkaView, registered: Collection[int]) -> Iterator[Concern]:
+    """Yield the registered controllers that the inventory lacks."""
+    expected = {node_id for name, node_id in cluster.node_ids.items() if "controller" in cluster.servers[name].roles}
+    for node_id in sorted(set(registered) - expected):
+        yield Concern(f"controller {node_id}", "is registered, and is not in the inventory")
 
 
 def _in_zookeeper_mode(state: KafkaState) -> Iterator[Concern]:
