@@ -18,6 +18,7 @@ from bdops.errors import ConfigErrors, UsageError
 ACTIONS = CHANGE_ACLS, CHANGE_QUOTA = "change-acls", "change-quota"
 _QUOTA_RANK, _ACL_RANK = 2, 3
 """Both follow the topics. ACLs are last, because the other steps may need a permission that goes."""
+_TOPIC_PATTERN = re.compile(r"[a-zA-Z0-9._-]+|\*")
 _WHOLE_ACL = re.compile(r"(allow|deny) .+ from \S+ to [a-z-]+ [a-z-]+ .+")
 
 
@@ -87,6 +88,8 @@ def _useless(acl: Mapping[str, str]) -> tuple[str, str] | None:
         return "the cluster resource has a fixed name", f"Write `cluster: {CLUSTER_NAME}`."
     if kind in ("topic", "group") and name.endswith("*") and (name, is_literal) != ("*", True):
         return "`*` is a wildcard only on its own", "For a prefix, omit the `*` and add `prefixed: true`."
+    if kind == "topic" and not _TOPIC_PATTERN.fullmatch(name):
+        return "no topic can have this name", "Write one name, of ASCII letters, digits, '.', '_' and '-'."
     return None
 
 

@@ -75,6 +75,7 @@ def test_the_spellings_of_kafkas_tools_are_accepted() -> None:
         "acls:\n- {principal: 'User:a', allow: read, topic: t, host: }",
         "acls:\n- {principal: 'User:a', allow: read, topic: 1.10}",
         "acls:\n- {principal: 'User:a', allow: read, topic: 'orders*'}",
+        "acls:\n- {principal: 'User:a', allow: read, topic: 'a, b'}",
         "acls:\n- {principal: 'User:a', allow: alter, cluster: prod}",
         "\nacls: [read]",
         "quotas:\n- {limits: {request_percentage: 5}}",
