@@ -133,7 +133,7 @@ def report_window_fit(
     fits = forecast.fitting(plan, before, window_s)
     window = format_duration(window_s)
     if not fits:
-        first_s = forecast.needed_s(plan.waves[0], {}, before)
+        first_s = forecast.unit_needed_s(forecast.first_unit(plan.waves), {}, before)
         raise Refused(
             f"nothing fits into the window: {window} are left, and the first wave may take {format_duration(first_s)}; "
             "nothing was done",

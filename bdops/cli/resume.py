@@ -12,7 +12,7 @@ from bdops.errors import ExitCode
 from bdops.jobs.executor import Limits
 from bdops.jobs.forecast import measured
 from bdops.jobs.launch import Site
-from bdops.jobs.unfinished import reason_to_replan, same_work, unfinished_jobs
+from bdops.jobs.unfinished import Unfinished, reason_to_replan, same_work, unfinished_jobs
 from bdops.render.plans import plan_report
 
 if TYPE_CHECKING:
@@ -34,10 +34,15 @@ def resume_if_paused(
 
     `--yes` resumes. Raises the errors of `run_and_report`.
     """
-    if session.take_plan is not None:
-        return False
     paused = same_work(unfinished_jobs(store(), site.cluster.name), command, instances, commands)
-    if paused is None:
+    return paused is not None and resume_job(session, site, paused, limits, detailed_exitcode=detailed_exitcode)
+
+
+def resume_job(
+    session: Session, site: Site, paused: Unfinished, limits: Limits, *, detailed_exitcode: bool = False
+) -> bool:
+    """Offer to resume this job, like `resume_if_paused`."""
+    if session.take_plan is not None:
         return False
     if reason := reason_to_replan(paused, site):
         session.say(f"job {paused.job.id} cannot be resumed: {reason}")

@@ -44,7 +44,7 @@ SECTIONS: dict[str, dict[str, str]] = {
         "exec": "Run a command on hosts.",
         "push": "Copy a file to hosts.",
         "pull": "Copy a file from hosts.",
-        "host": "Restart, drain or maintain everything on one host.",
+        "host": "Restart, drain, patch or reboot whole hosts.",
     },
     "Set up and learn": {
         "cron": "Schedule checks and other commands with cron.",

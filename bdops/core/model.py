@@ -13,6 +13,7 @@ from ipaddress import ip_address
 from typing import Any, ClassVar, Literal
 
 WORK_DIR = "/var/tmp/bdops"
+BOOT_ID_FILE = "/proc/sys/kernel/random/boot_id"
 """The directory of bdops on a host. It is not in /tmp, because a detached action must survive a reboot."""
 
 
@@ -195,6 +196,8 @@ class Host:
     update_domain: str | None = None
     ssh: Ssh = Ssh()
     work_dir: str = WORK_DIR
+    reboot_command: tuple[str, ...] = ()
+    boot_id_file: str = BOOT_ID_FILE
     vars: Mapping[str, Any] = field(default_factory=dict)
     groups: tuple[str, ...] = ()
 

@@ -67,6 +67,12 @@ The job continues if it fails. Its value names a group of steps that are likely 
 table.
 """
 
+BATCH = "batch"
+"""The argument of steps that belong together, such as the stops, reboots and starts of one wave of hosts.
+
+Its value is the batch's number and its size for `--stop-after`. The limits of a run pause it only between batches.
+"""
+
 STOP_TAKES_S = "stop_takes_s"
 """The argument that gives the seconds a server may need to finish its work after SIGTERM. The service manager and the
 job must wait that long.
@@ -132,6 +138,11 @@ class Step:
     def pauses(self) -> bool:
         """See PAUSES."""
         return bool(self.args.get(PAUSES))
+
+    @property
+    def batch(self) -> tuple[int, ...]:
+        """The number and the size of the step's BATCH, or an empty tuple."""
+        return tuple(self.args.get(BATCH) or ())
 
     @property
     def group(self) -> str | None:

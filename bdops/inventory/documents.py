@@ -160,6 +160,10 @@ class HostDoc(Doc):
     """A second failure domain besides the rack. A rebalance also spreads a partition's replicas across these."""
     work_dir: Text | None = None
     """Overrides the cluster's `work_dir` for this host."""
+    reboot_command: tuple[Text, ...] | None = None
+    """Overrides the cluster's `reboot_command` for this host."""
+    boot_id_file: Text | None = None
+    """Overrides the cluster's `boot_id_file` for this host."""
     ssh: SshPart = SshDoc()
     """Overrides the cluster's SSH settings for this host."""
     service: ServicePart = ServiceDoc()
@@ -301,6 +305,11 @@ class ClusterDoc(Doc):
 
     work_dir: Text | None = None
     """The directory on each host for bdops' running actions and lease. `{host}` is substituted."""
+    reboot_command: tuple[Text, ...] | None = None
+    """The command for `host maintain --reboot`, with `{host}` substituted. The default is `reboot`, with `sudo -n`
+    unless the SSH user is root."""
+    boot_id_file: Text | None = None
+    """The file on each host whose content changes with each boot. `{host}` is substituted."""
     ssh: SshPart = SshDoc()
     """How its hosts are reached."""
     service: ServicePart = ServiceDoc()

@@ -12,7 +12,18 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from bdops.core.model import WORK_DIR, CheckOverride, Cluster, Deployment, Hooks, Host, Instance, Mute, Ssh
+from bdops.core.model import (
+    BOOT_ID_FILE,
+    WORK_DIR,
+    CheckOverride,
+    Cluster,
+    Deployment,
+    Hooks,
+    Host,
+    Instance,
+    Mute,
+    Ssh,
+)
 from bdops.errors import ConfigError
 from bdops.inventory import documents
 from bdops.inventory.components import ComponentResolver
@@ -25,7 +36,7 @@ from bdops.inventory.validation import SettingsReader, bad_ssh_secrets
 from bdops.plugin.component import ComponentSettings
 from bdops.transport.ssh.config import settings_of
 
-_HOST_SETTINGS = ("work_dir",)
+_HOST_SETTINGS = ("work_dir", "reboot_command", "boot_id_file")
 """The host settings that a cluster can set for all its hosts."""
 _ADDRESS = re.compile(r"[A-Za-z0-9_:][A-Za-z0-9_.:%\-]*")
 _WORK_DIR = re.compile(r"(/[^/{}\x00-\x1f]+)+")
@@ -121,11 +132,9 @@ def _hosts(
             host = _host(name, section, doc, configured, at, problems)
             hosts.append(host)
             at_config = (*(at if section.ssh.config else path[:-1]), "ssh", "config")
-            values = set_fields(section, ("address", "rack", "update_domain", "work_dir", "groups"))
-            values |= {key: getattr(host, key) for key in ("address", "work_dir") if key in values}
-            cluster_values = {
-                key: _host_work_dir(value, name) for key, value in set_fields(doc, _HOST_SETTINGS).items()
-            }
+            values = set_fields(section, ("address", "rack", "update_domain", *_HOST_SETTINGS, "groups"))
+            values |= {key: getattr(host, key) for key in ("address", *_HOST_SETTINGS) if key in values}
+            cluster_values = {key: _for_host(value, name) for key, value in set_fields(doc, _HOST_SETTINGS).items()}
             origins.hosts[f"{cluster}/{name}"] = {
                 "host": (
                     Layer("default", {"address": name, "work_dir": WORK_DIR}),
@@ -170,7 +179,7 @@ def _host(
             f"{address!r} is not a host name or an IP address",
             hint="only {name} is filled in: address: '{name}.example.com'",
         )
-    work_dir = _host_work_dir(section.work_dir or doc.work_dir or WORK_DIR, name)
+    work_dir = _for_host(section.work_dir or doc.work_dir or WORK_DIR, name)
     if not _WORK_DIR.fullmatch(work_dir) or ".." in work_dir.split("/"):
         problems.add(
             (*(at if section.work_dir else at[:-2]), "work_dir"),
@@ -189,6 +198,8 @@ def _host(
         update_domain=section.update_domain,
         ssh=Ssh(**ssh),
         work_dir=work_dir,
+        reboot_command=_for_host(section.reboot_command or doc.reboot_command or (), name),
+        boot_id_file=_for_host(section.boot_id_file or doc.boot_id_file or BOOT_ID_FILE, name),
         vars={**doc.vars, **section.vars},
         groups=section.groups,
     )
@@ -209,8 +220,11 @@ def _read_ssh_config(
         return {}
 
 
-def _host_work_dir(work_dir: str, name: str) -> str:
-    return work_dir.replace("{host}", name).rstrip("/")
+def _for_host(value: Any, name: str) -> Any:
+    """Substitute `{host}` in a path or a command."""
+    if isinstance(value, str):
+        return value.replace("{host}", name).rstrip("/")
+    return tuple(word.replace("{host}", name) for word in value)
 
 
 def check_overrides(docs: Mapping[str, documents.CheckDoc]) -> dict[str, CheckOverride]:

@@ -14,7 +14,7 @@ from typing import Any
 from pydantic import BaseModel, TypeAdapter
 
 from bdops.core.field_docs import field_docstrings
-from bdops.core.model import WORK_DIR, Hooks, Service, Ssh
+from bdops.core.model import BOOT_ID_FILE, WORK_DIR, Hooks, Service, Ssh
 from bdops.inventory import documents
 from bdops.inventory.documents import (
     ClusterDoc,
@@ -80,6 +80,7 @@ def inventory_schema(settings: Mapping[str, ComponentSettings]) -> dict[str, Any
         "additionalProperties": False,
     }
     defs[ClusterDoc.__name__]["properties"]["work_dir"]["default"] = WORK_DIR
+    defs[ClusterDoc.__name__]["properties"]["boot_id_file"]["default"] = BOOT_ID_FILE
     for name in (ClusterDoc.__name__, HostDoc.__name__):
         ssh = defs[name]["properties"]["ssh"]
         defs[name]["properties"]["ssh"] = {"description": ssh.pop("description"), "anyOf": [ssh, {"const": "none"}]}

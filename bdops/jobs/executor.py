@@ -186,7 +186,7 @@ def _run_each_wave(
     failed: dict[str, BdopsError],
 ) -> BdopsError | None:
     """Run waves like `_run_waves`, and collect the errors of independent steps in `failed`."""
-    window = run.control.window = None if (left_s := limits.left_s) is None else Deadline(left_s)
+    window = None if (left_s := limits.left_s) is None else Deadline(left_s)
     allowed = limits.stop_after
     deferred: set[str] = set()
     streak = Streak()
@@ -201,8 +201,12 @@ def _run_each_wave(
                 # The whole first wave was deferred, so the soak follows the next one.
                 waves.insert(1, waves.pop(0))
             continue
-        now, rest = _narrow(run, wave if allowed is None else wave[:allowed])
-        if reason := _reason_to_pause(run, now, allowed, window, history):
+        # The starts of a batch may depend on each other, so it is never narrowed. Its gates wait instead.
+        now, rest = (wave, []) if wave[0].batch else _narrow(run, wave[:allowed])
+        unit = forecast.first_unit([now, *waves])
+        is_limited = not _is_inside_batch(run, now[0])
+        run.control.window = window if is_limited else None
+        if reason := _reason_to_pause(run, unit, allowed if is_limited else None, run.control.window, history):
             return reason
         behind = [step for step in wave if step not in now]
         if rest or behind:
@@ -210,9 +214,14 @@ def _run_each_wave(
         failed |= _run_wave(run, now)
         for step in now:
             streak.add(step, worked=step.id not in failed)
-        if allowed is not None:
-            allowed -= sum(SOAK not in step.acts for step in now)
+        if allowed is not None and len(unit) == 1:
+            allowed -= now[0].batch[1] if now[0].batch else sum(SOAK not in step.acts for step in now)
     return None
+
+
+def _is_inside_batch(run: Run, step: Step) -> bool:
+    """Return whether the step's batch has begun to act, so that a pause would leave servers stopped."""
+    return bool(step.batch) and any(run.state.step(s.id).attempts for s in run.plan.steps if s.batch == step.batch)
 
 
 def _stops_job(step: Step, error: BdopsError) -> bool:
@@ -223,21 +232,21 @@ def _stops_job(step: Step, error: BdopsError) -> bool:
 
 def _reason_to_pause(
     run: Run,
-    wave: Sequence[Step],
+    unit: Sequence[Sequence[Step]],
     allowed: int | None,
     window: Deadline | None,
     history: Mapping[forecast.Kind, list[float]],
 ) -> BdopsError | None:
     error: BdopsError | None = None
     # A failed step pauses its wave, but not the steps that handle the failure.
-    if run.control.pause.is_set() and not (wave[0].phase and not run.control.signals_seen):
+    if run.control.pause.is_set() and not (unit[0][0].phase and not run.control.signals_seen):
         error = run.control.on_request()
     elif allowed is not None and allowed <= 0:
         error = BdopsError("paused at the limit of --stop-after", code="STOP_AFTER")
     elif window is not None and window.is_over:
         error = BdopsError("paused at the end of the window", code="WINDOW_ENDS")
     elif window is not None:
-        needed_s = forecast.needed_s(wave, forecast.measured(run.plan.steps, run.state), history)
+        needed_s = forecast.unit_needed_s(unit, forecast.measured(run.plan.steps, run.state), history)
         if needed_s > window.left_s:
             error = BdopsError(
                 f"the next wave is expected to take {format_duration(needed_s)}, and the window ends in "

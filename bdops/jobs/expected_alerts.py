@@ -9,6 +9,7 @@ from datetime import UTC, datetime, timedelta
 from bdops.checks.planned_work import PlannedWork
 from bdops.core.plan import EMPTY, TAKES_DOWN, Plan, Step
 from bdops.errors import BdopsError
+from bdops.jobs.hooks import HOOK
 from bdops.jobs.state import JobState, StepState
 from bdops.jobs.store import Job, JobStore
 
@@ -34,7 +35,7 @@ def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None
     if state.stopped:
         instances |= state.stopped & {step.instance for step in plan.steps if {"start", "restart"} & set(step.acts)}
     hosts = {step.name for step, progress in announced if step.component == "host" and not progress.done}
-    settings = {entry.override.key.rpartition("/")[2] for entry in state.active_overrides}
+    settings = {entry.override.key.rpartition("/")[2] for entry in state.active_overrides} - {HOOK}
     if not (instances or hosts or settings):
         return None
     until = NO_END

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import takewhile
 from statistics import median
 
 from bdops.core.plan import SOAK, Plan, Step
@@ -44,10 +45,23 @@ def needed_s(wave: Sequence[Step], current: Mapping[Kind, list[float]], history:
     return wave_s([step for step in wave if not step.pauses], current, history) * MARGIN
 
 
+def first_unit(waves: Sequence[Sequence[Step]]) -> list[Sequence[Step]]:
+    """Return the first wave, with the following waves of its batch. A window must have time for all of them."""
+    batch = waves[0][0].batch
+    return list(takewhile(lambda wave: wave[0].batch == batch, waves)) if batch else [waves[0]]
+
+
+def unit_needed_s(
+    unit: Sequence[Sequence[Step]], current: Mapping[Kind, list[float]], history: Mapping[Kind, list[float]]
+) -> float:
+    return sum(needed_s(wave, current, history) for wave in unit)
+
+
 def fitting(plan: Plan, history: Mapping[Kind, list[float]], window_s: float) -> int:
     """Return how many of the plan's waves will start within a window."""
     for number, wave in enumerate(plan.waves):
-        if needed_s(wave, {}, history) > window_s:
+        is_inside_batch = number > 0 and wave[0].batch and wave[0].batch == plan.waves[number - 1][0].batch
+        if not is_inside_batch and unit_needed_s(first_unit(plan.waves[number:]), {}, history) > window_s:
             return number
         window_s -= wave_s(wave, {}, history)
     return len(plan.waves)

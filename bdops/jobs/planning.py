@@ -72,7 +72,8 @@ class Part:
 
     `instances` are all instances of the deployment, and `names` the selected ones. `verb` is restart, stop, start or
     empty, and is passed to `Driver.consequences`. With `together`, the gate evaluates all of `names` at once. With
-    `nameless`, no cluster ID is required, because the cluster has lost its data.
+    `nameless`, no cluster ID is required, because the cluster has lost its data. Without `described`, the plan omits
+    the part's consequences.
     """
 
     component: str
@@ -83,6 +84,7 @@ class Part:
     verb: str = ""
     together: bool = False
     nameless: bool = False
+    described: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -168,7 +170,7 @@ class _Draft:
         self.options = options
         self.instances = {instance.name: instance for part in parts for instance in part.instances}
         self.drivers = {part.component: part.driver for part in parts}
-        self.together = {part.component: part.names for part in parts if part.together}
+        self.together = {name: part.names for part in parts if part.together for name in part.names}
         self.readings: dict[str, _Reading] = {}
         self.waves: list[tuple[Step, ...]] = []
         self.steps: list[Step] = []
@@ -190,7 +192,8 @@ class _Draft:
         options = self.options = replace(options, accepted=tuple(dict.fromkeys((*options.accepted, *exempt))))
         verb, names = part.verb, part.names
         if emptied := tuple(t.instance for t in targets if t.instance and EMPTY in t.acts):
-            verb, names = "stop", self.together.setdefault(part.component, emptied)
+            verb, names = "stop", self.together.get(emptied[0], emptied)
+            self.together = dict.fromkeys((instance.name for instance in part.instances), names) | self.together
             state = part.driver.emptied(reading.state, emptied)
             reading = replace(reading, state=state, facts=part.driver.gate(state, reading.baseline))
             self.readings[part.component] = reading
@@ -208,7 +211,7 @@ class _Draft:
         )
         self.waves += waves
         self.steps += (step for wave in waves for step in wave)
-        if verb and targets:
+        if verb and targets and part.described:
             self.consequences += part.driver.consequences(reading.state, names, verb)
 
     def _soak(self) -> Target | None:
@@ -313,7 +316,7 @@ def _instance_results(
     """Yield the gate result for each instance that is stopped, along with those that stop with it."""
     for step in steps:
         if step.instance is not None and step.last_gated >= 0:
-            yield step, evaluate(facts[step.component], {step.instance, *together.get(step.component, ())}, accepted)
+            yield step, evaluate(facts[step.component], {step.instance, *together.get(step.instance, ())}, accepted)
 
 
 def _decide(

@@ -15,6 +15,7 @@ from pathlib import Path
 from bdops.errors import ConfigError, OperationFailed
 from bdops.lab.network import SSH_PORT
 from bdops.lab.processes import MARKER
+from bdops.lab.reboot import prepare_reboot, stand_in
 from bdops.storage.atomic import atomic_replace
 from bdops.storage.directories import cache_dir, private_folder, state_dir
 
@@ -90,6 +91,7 @@ def prepare_hosts(lab_folder: Path, hosts: Sequence[LabHost]) -> None:
     for host in hosts:
         for folder in (host.folder, host.folder / "sshd", host.programs_folder, host.logs):
             private_folder(folder)
+        prepare_reboot(host.folder, host.sshd_pid_file)
         key = host.folder / "sshd" / "ssh_host_ed25519_key"
         _make_key(key, host.name)
         host.sshd_config.write_text(sshd_config(lab_folder, host, key))
@@ -110,6 +112,7 @@ def _write_launcher(lab_folder: Path) -> None:
 
 
 def sshd_config(lab_folder: Path, host: LabHost, host_key: Path) -> str:
+    path = f"{stand_in(host.folder).parent}:{lab_folder / 'bin'}:{SYSTEM_PATH}"
     return "\n".join(
         [
             f"ListenAddress {host.address}:{SSH_PORT}",
@@ -128,7 +131,7 @@ def sshd_config(lab_folder: Path, host: LabHost, host_key: Path) -> str:
             "MaxSessions 200",
             "PrintMotd no",
             # At SHLVL 0 under sshd, bash would read the user's ~/.bashrc for every command.
-            f"SetEnv {MARKER}={lab_folder} SHLVL=1 PATH={lab_folder / 'bin'}:{SYSTEM_PATH}",
+            f"SetEnv {MARKER}={lab_folder} SHLVL=1 PATH={path}",
             "Subsystem sftp internal-sftp",
             "",
         ]

@@ -9,6 +9,7 @@ from bdops.lab import recipes
 from bdops.lab.hosts import client_key, known_hosts, user
 from bdops.lab.lab import Lab
 from bdops.lab.network import SSH_PORT
+from bdops.lab.reboot import boot_id_file, stand_in
 from bdops.lab.supervision import supervisorctl
 
 HEADER = "# Written by `bdops lab up`; every `up` writes it again.\n"
@@ -25,6 +26,8 @@ def inventory(lab: Lab) -> dict[str, Any]:
         "clusters": {
             lab.name: {
                 "work_dir": str(lab.folder / "{host}" / "bdops"),
+                "reboot_command": [str(stand_in(lab.folder / "{host}"))],
+                "boot_id_file": str(boot_id_file(lab.folder / "{host}")),
                 "ssh": {
                     "user": user(),
                     "port": SSH_PORT,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, cast
 
 import typer
 
@@ -11,15 +11,17 @@ from bdops.cli import rolling
 from bdops.cli.application import App
 from bdops.cli.options import SelectorArgument
 from bdops.cli.session import Session, get_session
+from bdops.errors import UsageError
 
 if TYPE_CHECKING:
-    from bdops.core.model import Cluster, Deployment, Host, Instance
+    from bdops.core.model import Cluster, Host, Instance
     from bdops.core.report import Report
+    from bdops.core.waves import WaveMode
     from bdops.transport.diagnostics import Diagnostics
     from bdops.transport.fanout import HostResult
     from bdops.transport.ssh.pool import SshPool
 
-app = App(help="Restart or maintain everything on one host.")
+app = App(help="Restart, patch or reboot whole hosts.")
 
 OPERATIONS = {"look": "reads", "restart": "changes", "maintain": "changes", "drain": "changes", "undrain": "changes"}
 """The commands that playbooks may call, and whether each changes something."""
@@ -35,27 +37,70 @@ def restart(ctx: typer.Context, host: HostArgument, accept_risk: rolling.AcceptR
 
     Example: bdops host restart node3 --dry-run
     """
-    _maintain(ctx, host, (), accept_risk, command=f"host restart {host}")
+    from bdops.components.host.commands.maintain import Request, maintain_hosts
+    from bdops.jobs.executor import Limits
+
+    session = get_session(ctx)
+    cluster, selected = _select_host(session, host)
+    limits = Limits(accepted=_accepted(cluster, accept_risk))
+    maintain_hosts(session, cluster, [selected], Request(command=f"host restart {host}"), limits)
 
 
 @app.command()
 def maintain(
     ctx: typer.Context,
-    host: HostArgument,
+    host: Annotated[str, typer.Argument(metavar="SELECTOR", help="The hosts, all of one cluster.")],
     command: Annotated[
-        list[str], typer.Argument(metavar="COMMAND...", help="The command to run while the servers are stopped.")
-    ],
+        list[str] | None,
+        typer.Argument(metavar="[COMMAND]...", help="The command to run while the servers are stopped."),
+    ] = None,
+    reboot: Annotated[bool, typer.Option("--reboot", help="Reboot each host after the command.")] = False,
+    only_if: Annotated[
+        str | None,
+        typer.Option("--only-if", metavar="COMMAND", help="Skip the hosts where this shell command exits 1."),
+    ] = None,
+    waves: rolling.Waves = None,
+    max_parallel: Annotated[
+        int | None, typer.Option("--max-parallel", min=1, help="Maximum number of hosts per wave.")
+    ] = None,
+    canary: Annotated[bool, typer.Option("--canary", help="Start with a wave of one host.")] = False,
+    stop_after: Annotated[
+        int | None, typer.Option("--stop-after", min=1, help="Pause after this number of hosts.")
+    ] = None,
+    within: rolling.Within = None,
+    between: rolling.Between = None,
     accept_risk: rolling.AcceptRisk = None,
 ) -> None:
-    """Stop a host's servers, run a command, and start them.
+    """Patch or reboot hosts while their servers are stopped.
 
-    If the command reboots the host, the servers start only when the host has a new boot ID.
+    Hosts go in waves that the safety checks of all their systems allow, and hosts with a leader go last. After a
+    reboot, the servers start only when the host has a new boot ID.
     YARN, Flink and Trino are drained first and started last. The plan warns of Java processes that are not in the
     inventory. bdops never stops or starts Doris, so the command is refused where Doris may be running (HOST_SHARED).
 
-    Example: bdops host maintain node3 -- reboot
+    Example: bdops host maintain rack:r1 --reboot -- sudo apt-get -y upgrade
     """
-    _maintain(ctx, host, tuple(command), accept_risk, command=f"host maintain {host}")
+    from bdops.components.host.commands.maintain import Request, maintain_hosts
+    from bdops.jobs.executor import Limits
+
+    if not command and not reboot:
+        raise UsageError("there is nothing to do on the hosts", hint="Add --reboot, or a command after `--`.")
+    if only_if is not None and not only_if.strip():
+        raise UsageError("--only-if is empty", hint="Give a test, such as 'test -e /run/reboot-required'.")
+    session = get_session(ctx)
+    cluster, hosts = _select_hosts(session, host)
+    request = Request(
+        command=f"host maintain {host}",
+        argv=tuple(command or ()),
+        reboot=reboot,
+        only_if=only_if,
+        mode=cast("WaveMode", waves or "auto"),
+        max_parallel=max_parallel,
+        canary=canary,
+    )
+    within_s = rolling.window_seconds(session, within, between)
+    limits = Limits(stop_after=stop_after, within_s=within_s, accepted=_accepted(cluster, accept_risk))
+    maintain_hosts(session, cluster, hosts, request, limits)
 
 
 @app.command()
@@ -143,92 +188,51 @@ def _diagnostics_report(results: Sequence[HostResult[list[Diagnostics]]]) -> Rep
     )
 
 
-def _maintain(
-    ctx: typer.Context, name: str, argv: Sequence[str], risks: Collection[str] | None, *, command: str
-) -> None:
-    from dataclasses import replace
-
-    from bdops.cli.job_runner import build_plan, run_planned
-    from bdops.cli.resume import resume_if_paused
-    from bdops.cli.site import open_site
-    from bdops.components.host.operations.other_services import check_other_services
-    from bdops.core.command_risks import require_no_secret
-    from bdops.jobs.executor import Limits
-    from bdops.jobs.maintenance import maintenance
-    from bdops.registry import READ_ONLY
-
-    session = get_session(ctx)
-    cluster, host = _select_host(session, name)
-    deployments = [deployment for deployment in _on_host(cluster, host) if deployment.component not in READ_ONLY]
-    components = [deployment.component for deployment in deployments] + (["host"] if argv else [])
+def _accepted(cluster: Cluster, risks: Collection[str] | None) -> tuple[str, ...]:
     # A playbook passes the same risks for all hosts, and not every system runs on each.
-    accepted = rolling.accepted_risks([*(deployment.component for deployment in cluster.deployments), "host"], risks)
-    require_no_secret(argv, accepted)
-    with open_site(session, cluster.name, components) as site:
-        local = [
-            instance.name
-            for deployment in deployments
-            for instance in deployment.instances
-            if instance.host.name == host.name
-        ]
-        if not argv and resume_if_paused(session, site, command, local, Limits(accepted=accepted)):
-            return
-        parts = maintenance(site.drivers, deployments, host.name, argv)
-        planned = build_plan(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
-        if argv:
-            all_instances = [
-                instance
-                for c in session.inventory().clusters
-                for deployment in c.deployments
-                for instance in deployment.instances
-            ]
-            consequences = (
-                *check_other_services(site.pool, host, local, all_instances, accepted),
-                *planned.plan.consequences,
-            )
-            planned = replace(planned, plan=replace(planned.plan, consequences=consequences))
-        for skipped in (deployment for deployment in _on_host(cluster, host) if deployment.component in READ_ONLY):
-            session.say(
-                f"{skipped.name} is read-only for bdops, and is not stopped, started or verified on {host.name}"
-            )
-        run_planned(session, planned, site, Limits())
+    return rolling.accepted_risks([*(deployment.component for deployment in cluster.deployments), "host"], risks)
 
 
 def _drain_or_undrain(ctx: typer.Context, name: str, risks: Collection[str] | None, *, away: bool) -> None:
     from bdops.cli.job_runner import build_plan, run_planned
     from bdops.cli.site import open_site
+    from bdops.components.host.commands.maintain import deployments_on
     from bdops.jobs.executor import Limits
     from bdops.jobs.maintenance import starts, stops
     from bdops.registry import settings
 
     session = get_session(ctx)
     cluster, host = _select_host(session, name)
-    deployments = [deployment for deployment in _on_host(cluster, host) if settings(deployment.component).engine]
+    deployments = [d for d in deployments_on(cluster, [host]) if settings(d.component).engine]
     accepted = rolling.accepted_risks([deployment.component for deployment in cluster.deployments], risks)
     with open_site(session, cluster.name, [deployment.component for deployment in deployments]) as site:
-        parts = (stops if away else starts)(site.drivers, deployments, host.name)
+        parts = (stops if away else starts)(site.drivers, deployments, [host.name])
         command = f"host {'drain' if away else 'undrain'} {name}"
         planned = build_plan(session, site, command, parts, {"accepted": accepted, "mode": "serial"})
         run_planned(session, planned, site, Limits())
 
 
-def _on_host(cluster: Cluster, host: Host) -> list[Deployment]:
-    from bdops.jobs.maintenance import on_host
-    from bdops.registry import component
-
-    return on_host(cluster, host.name, lambda name: component(name).depends_on)
-
-
 def _select_host(session: Session, name: str) -> tuple[Cluster, Host]:
-    from bdops.errors import UsageError
-    from bdops.inventory.selectors import select_cluster_hosts
-
-    hosts = select_cluster_hosts(session.inventory(), name, cluster=session.cluster)
+    cluster, hosts = _select_hosts(session, name)
     if len(hosts) != 1:
         raise UsageError(
             f"{name!r} selects {len(hosts)} hosts, and this command takes one",
             hint="List the hosts with `bdops inventory hosts`.",
         )
-    cluster_name, host = hosts[0]
-    cluster = next(c for c in session.inventory().clusters if c.name == cluster_name)
-    return cluster, host
+    return cluster, hosts[0]
+
+
+def _select_hosts(session: Session, selector: str) -> tuple[Cluster, list[Host]]:
+    from bdops.inventory.selectors import select_cluster_hosts
+
+    # An empty selector means all hosts, but here it is more likely an unset variable.
+    if not selector.strip():
+        raise UsageError("the selector is empty", hint="Name the hosts, a rack or the cluster.")
+    selected = select_cluster_hosts(session.inventory(), selector, cluster=session.cluster)
+    names = {name for name, _ in selected}
+    if len(names) != 1:
+        raise UsageError(
+            f"{selector!r} selects hosts of {len(names)} clusters, and this command takes one",
+            hint="Choose the cluster with -c.",
+        )
+    return next(c for c in session.inventory().clusters if c.name in names), [host for _, host in selected]

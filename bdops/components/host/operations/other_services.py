@@ -29,7 +29,7 @@ def check_other_services(
     Raises Refused (HOST_SHARED) if another instance at the host's address may be running.
     """
     local = [instance for instance in instances if _same_machine(instance.host, host)]
-    results = read_all_processes(pool, list(filter(_has_service, local)))
+    results = read_all_processes(pool, list(filter(has_service, local)))
     services = {name: result for name, result in results.items() if isinstance(result, ServiceProcess)}
     pids = {name: service.process.pid for name, service in services.items() if service.process}
     down = {name for name, service in services.items() if service.status.state in ("stopped", "failed", "absent")}
@@ -83,7 +83,7 @@ def _format_processes(processes: Sequence[JavaProcess]) -> str:
     return format_list(f"{name} (pid {format_list(numbers, 3)})" for name, numbers in pids.items())
 
 
-def _has_service(instance: Instance) -> bool:
+def has_service(instance: Instance) -> bool:
     with suppress(ConfigError):
         return bool(service_of(instance))
     return False

@@ -35,6 +35,8 @@ def maintain(tmp_path, eventually, monkeypatch):
     monkeypatch.setattr(reboot, "POLL_S", 0.1)
     (tmp_path / "boot_id").write_text("first\n")
     (tmp_path / "bin").mkdir()
+    for name in ("systemctl", "runlevel", "reboot", "shutdown"):
+        script(tmp_path / "bin" / name, "exit 1")
     cat = shutil.which("cat")
     script(tmp_path / "bin" / "cat", f'case $1 in */boot_id) exec {cat} {tmp_path}/boot_id;; esac; exec {cat} "$@"')
     path = f"SetEnv PATH={tmp_path}/bin:/usr/bin:/bin"
