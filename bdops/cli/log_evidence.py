@@ -119,13 +119,15 @@ def _split_readable(
     instances: Sequence[Instance], problems: Sequence[Problem], limit: int
 ) -> tuple[list[Instance], dict[str, str]]:
     """Return the instances whose logs to read, and the reason for skipping each of the others."""
+    from bdops.transport.services.actions import has_log
+
     unreachable = {name for problem in problems if problem.code == "HOST_REACHABLE" for name in problem.blames}
     readable: list[Instance] = []
     unread = {}
     for instance in instances:
         if host_of(instance.name) in unreachable:
             unread[instance.name] = "the host is unreachable"
-        elif instance.host.ssh.none:
+        elif not has_log(instance):
             unread[instance.name] = "the host has `ssh: none`"
         elif len(readable) >= limit:
             unread[instance.name] = f"at most {limit} logs are read; use `bdops why INSTANCE` for another"

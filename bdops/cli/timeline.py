@@ -132,7 +132,7 @@ def _starts(
         processes = read_all_processes(pool, [i for i in instances if _has_service(i)])
     for instance in instances:
         process, subject = processes.get(instance.name), f"{instance.cluster}/{instance.component}"
-        if isinstance(process, ServiceProcess) and process.process:
+        if isinstance(process, ServiceProcess) and process.process and process.process.started_at:
             at = process.process.started_at.replace(microsecond=0)
             yield dated_event(subject, StartTime(PROCESS, instance.name, at))
         elif instance.name in reported:

@@ -1,4 +1,4 @@
-"""Reads the logs of unavailable servers over SSH, because no API reports why a process exited."""
+"""Reads the logs of unavailable servers, because no API reports why a process exited."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bdops.core.redaction import redact
 from bdops.errors import StateUnknown
 from bdops.logs.matcher import relevant_log_lines
 from bdops.logs.rules import LogRules, ServerLog
-from bdops.transport.services.actions import own_log, service_log, service_of
+from bdops.transport.services.actions import has_log, local_log, own_log, service_log, service_of
 from bdops.transport.ssh.pool import SshPool
 
 LINES, JVM_LINES = 1000, 50
@@ -24,10 +24,8 @@ SERVERS = 16
 def read_logs(
     deployment: Deployment, down: Collection[str], rules: LogRules, *, timeout_s: float
 ) -> tuple[ServerLog, ...]:
-    """Return the relevant log lines of these instances within `timeout_s`. Hosts with `ssh: none` are skipped."""
-    wanted = [instance for instance in deployment.instances if instance.name in down and not instance.host.ssh.none][
-        :SERVERS
-    ]
+    """Return the relevant log lines of these instances within `timeout_s`. Skip those without a way to a log."""
+    wanted = [instance for instance in deployment.instances if instance.name in down and has_log(instance)][:SERVERS]
     if not wanted:
         return ()
     with SshPool([instance.host for instance in deployment.instances]) as pool:  # Any of the hosts may be a jump host.
@@ -42,6 +40,8 @@ def read_logs(
 
 def _read_log(pool: SshPool, instance: Instance, rules: LogRules) -> ServerLog:
     """Read an instance's own log, and the service manager's, which alone has the exit status."""
+    if local := local_log(instance):
+        return _relevant(instance, rules, local.log(LINES))
     if not getattr(instance.settings, "log_dir", None):
         service_of(instance)  # An instance with neither may be a pod or a managed service.
     journal: Sequence[str] = ()
@@ -51,8 +51,12 @@ def _read_log(pool: SshPool, instance: Instance, rules: LogRules) -> ServerLog:
     own = own_log(pool, instance, LINES, more=JVM_LINES, named=log_path_in_journal(journal, rules))
     if not journal and not own:
         raise StateUnknown("its host has no log from the last 30 days; check `log_dir` in the inventory")
-    relevant = (*relevant_log_lines(own, rules), *relevant_log_lines(journal, rules))
-    return ServerLog(name=instance.name, lines=deduplicate([redact(line) for line in relevant]))
+    return _relevant(instance, rules, own, journal)
+
+
+def _relevant(instance: Instance, rules: LogRules, *logs: Sequence[str]) -> ServerLog:
+    lines = [redact(line) for log in logs for line in relevant_log_lines(log, rules)]
+    return ServerLog(name=instance.name, lines=deduplicate(lines))
 
 
 def deduplicate(lines: Sequence[str]) -> tuple[str, ...]:

@@ -26,6 +26,15 @@ SERVER_RUNS_RULE = {
     SERVER_RUNS: "the server does not respond on its port, but its process is running and may be working"
 }
 """Belongs in the `gate_rules` of a component whose driver has `presumed_down`."""
+POD_OPERATOR, POD_NOT_RECREATED, POD_NO_VOLUME = "POD_OPERATOR", "POD_NOT_RECREATED", "POD_NO_VOLUME"
+CONTAINER_REMOVED = "CONTAINER_REMOVED"
+CONTAINER_RULES = {
+    POD_OPERATOR: "Strimzi or ECK manages the pod, and may restart another pod at the same time",
+    POD_NOT_RECREATED: "no StatefulSet recreates the pod under its name after an eviction",
+    POD_NO_VOLUME: "the pod has no persistent volume, so an eviction deletes its data",
+    CONTAINER_REMOVED: "Docker deletes the container when it stops",
+}
+"""The rules for servers in containers, which apply to every system."""
 
 
 class Permission(Enum):

@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
 
+from bdops.core.gate import CONTAINER_RULES
 from bdops.core.units import format_size
 
 if TYPE_CHECKING:
@@ -24,6 +25,7 @@ LOSS_RULES = {
     "KEPT_SNAPSHOT_UNCONFIRMED": "prune cannot confirm that a snapshot it keeps exists, and may delete the last one",
     "SOAK_FAILED": "a check became worse, or a restarted process exited, during the soak after the first wave",
     SECRET_IN_PLAN: "the command line seems to have a secret, which the job's plan file would store",
+    **CONTAINER_RULES,
 }
 """The rules of `--accept-risk` that apply to every system."""
 

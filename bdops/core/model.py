@@ -152,7 +152,7 @@ class Ssh:
     """The host has no SSH access, as in a managed service or on Kubernetes. `ssh: none` is the short form."""
 
 
-ServiceManagerName = Literal["systemd", "supervisord", "commands"]
+ServiceManagerName = Literal["systemd", "supervisord", "commands", "docker", "kubernetes"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -160,7 +160,9 @@ class Service:
     """The service that runs one instance."""
 
     manager: ServiceManagerName = "systemd"
-    """The service manager."""
+    """The service manager. `docker` and `kubernetes` run `docker` or `kubectl` on this machine, and need no SSH."""
+    run_on: Literal["host", "here"] = "host"
+    """With `manager: commands`, where the commands run: on the host over SSH, or on this machine."""
     unit: str | None = None
     """The systemd unit or the supervisord program: `kafka@{host}`."""
     config: str | None = None
@@ -177,10 +179,34 @@ class Service:
     """With `manager: commands`, a command that exits 0 while the process runs."""
     pid: tuple[str, ...] = ()
     """With `manager: commands`, a command that prints the main process ID. It is needed to verify a restart."""
+    restart: tuple[str, ...] = ()
+    """With `run_on: here`, the command that restarts the server. Default: `stop`, then `start`."""
+    identity: tuple[str, ...] = ()
+    """With `run_on: here`, a command whose output changes with each start, and is empty while the server is stopped."""
+    logs: tuple[str, ...] = ()
+    """With `run_on: here`, a command that prints the end of the server's log."""
+    container: str | None = None
+    """The Docker container, or the server's container in a pod that has several."""
+    pod: str | None = None
+    """With `manager: kubernetes`, the pod: `{host}`."""
+    namespace: str | None = None
+    """With `manager: kubernetes`, the pod's namespace."""
+    context: str | None = None
+    """The context of `kubectl`, which is required, or of `docker`."""
     files: tuple[str, ...] = ()
     """Configuration files and jars on the host. A process that started before they changed is stale."""
     sudo: bool = False
     """Whether to call the service manager with `sudo -n`, which must not prompt for a password."""
+
+    @property
+    def runs_here(self) -> bool:
+        """Whether the service is controlled by commands on this machine instead of over SSH."""
+        return self.run_on == "here" or self.manager in ("docker", "kubernetes")
+
+    @property
+    def can_stop(self) -> bool:
+        """Whether the service can be stopped and started, and not only restarted."""
+        return not self.runs_here or self.manager == "docker" or bool(self.stop)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

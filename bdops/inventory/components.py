@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from bdops.core.model import Host, Instance, Service
+from bdops.core.model import Host, Instance
 from bdops.core.units import format_list
 from bdops.inventory import documents
 from bdops.inventory.levels import Level, cluster_level, default_values, filler, host_level, merge_layers
 from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Path, Scope, hosts_of_roles, known_role
 from bdops.inventory.problems import spelling_hint
+from bdops.inventory.services import resolve_service
 from bdops.inventory.validation import SettingsReader
 from bdops.plugin.component import ComponentSettings, Role
 
@@ -151,7 +152,6 @@ class ComponentResolver:
             "ssh": of_host["ssh"],
         }
         origins.layers[name] = layers
-        service = merge_layers(layers["service"])
         return Instance(
             cluster=self._scope.name,
             component=self._component,
@@ -159,7 +159,7 @@ class ComponentResolver:
             roles=frozenset(roles),
             settings=settings,
             process=process,
-            service=Service(**service) if service else None,
+            service=resolve_service(layers["service"], host, self._problems),
             vars=merge_layers(layers["vars"]),
         )
 

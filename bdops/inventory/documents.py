@@ -133,6 +133,14 @@ class ServiceDoc(Doc):
     stop: tuple[Text, ...] | None = None
     status: tuple[Text, ...] | None = None
     pid: tuple[Text, ...] | None = None
+    run_on: Literal["host", "here"] | None = None
+    restart: tuple[Text, ...] | None = None
+    identity: tuple[Text, ...] | None = None
+    logs: tuple[Text, ...] | None = None
+    container: Text | None = None
+    pod: Text | None = None
+    namespace: Text | None = None
+    context: Text | None = None
     files: Texts | None = None
     sudo: bool | None = None
 

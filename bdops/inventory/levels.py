@@ -19,7 +19,12 @@ from bdops.inventory.problems import spelling_hint
 FILLED = ("unit", "config", "start", "start_upgraded", "stop", "status", "pid", "files")
 """The service fields in which placeholders such as {host} are substituted."""
 
+LOCAL_FILLED = ("restart", "identity", "logs", "container", "pod", "namespace", "context")
+_COMMANDS = ("start", "stop", "status", "pid", "restart", "identity", "logs")
+
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
+_TEMPLATE = re.compile(r"\{\{[^{}]*\}\}|\$\{\w+\}|\{[^{}]*[.\"$][^{}]*\}")
+"""Braces that belong to another program: a Go template, a shell variable, or JSONPath."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +45,9 @@ class Level:
         path = (*self.path, "service")
         values = set_fields(self.service)
         if fill:
-            values |= {key: _filled(values[key], (*path, key), fill) for key in FILLED if key in values}
+            values |= {
+                key: _filled(values[key], (*path, key), fill) for key in (*FILLED, *LOCAL_FILLED) if key in values
+            }
         return Layer(self.name, values, path)
 
     def vars_layer(self) -> Layer:
@@ -63,7 +70,8 @@ def filler(scope: Scope, words: Mapping[str, str]) -> Callable[[str, Path], str]
 
     def fill(text: str, path: Path) -> str:
         def word(match: re.Match[str]) -> str:
-            if match[1] not in words:
+            is_foreign = any(each.start() <= match.start() < each.end() for each in _TEMPLATE.finditer(text))
+            if match[1] not in words and not (is_foreign and path[-1] in _COMMANDS):
                 hint = spelling_hint(match[1], words, "known words")
                 scope.problems.add(path, f"{match[0]} cannot be filled in", hint=hint)
             return words.get(match[1], match[0])

@@ -137,7 +137,7 @@ def show_report(
 
 def _service_words(instance: Instance) -> str | None:
     service = instance.service
-    return f"{service.manager} {service.unit or ''}".strip() if service else None
+    return f"{service.manager} {service.unit or service.pod or service.container or ''}".strip() if service else None
 
 
 def _ssh_words(ssh: Ssh) -> str:

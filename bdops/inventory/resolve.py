@@ -32,6 +32,7 @@ from bdops.inventory.origins import Layer, Origins
 from bdops.inventory.placement import Scope
 from bdops.inventory.problems import Problems, spelling_hint
 from bdops.inventory.ranges import MAX_HOSTS, NAME, BadRange, expand
+from bdops.inventory.services import shared_services
 from bdops.inventory.validation import SettingsReader, bad_ssh_secrets
 from bdops.plugin.component import ComponentSettings
 from bdops.transport.ssh.config import settings_of
@@ -79,6 +80,12 @@ def resolve_cluster(
                 mutes=(*mutes, *(_mute(mute) for mute in part.mutes)),
                 hooks=Hooks(**set_fields(doc.hooks) | set_fields(part.hooks)),
             )
+        )
+    for first, other in shared_services(instance for each in deployments for instance in each.instances):
+        problems.add_consequence(
+            (*path, "components", other.component),
+            f"{first.name} and {other.name} have the same service, so restarting one would stop both",
+            hint="Give each server its own container, pod or command, with {host} or {process} in the name.",
         )
     origins.layers[name] = {
         "host": (

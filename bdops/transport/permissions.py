@@ -28,7 +28,7 @@ def missing_sudo(pool: SshPool, host: Host, argv: tuple[str, ...], *, timeout_s:
 
 def missing_service_right(pool: SshPool, host: Host, service: Service, *, timeout_s: float) -> str | None:
     """Return why the service cannot be stopped and started, or None. Raises StateUnknown if only trying would show."""
-    if service.sudo:
+    if service.sudo and not service.runs_here:
         commands = (argv[len(with_sudo(())) :] for argv in (stop_argv(service), start_argv(service)))
         return next(filter(None, (missing_sudo(pool, host, argv, timeout_s=timeout_s) for argv in commands)), None)
     if service.manager == "systemd" and pool.run(host, ("id", "-u"), timeout_s=timeout_s).last_line != "0":

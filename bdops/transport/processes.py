@@ -12,6 +12,7 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from typing import ClassVar
 
 from bdops.core.model import Host, Service
 from bdops.errors import OperationFailed, StateUnknown
@@ -31,17 +32,40 @@ class ProcessIdentity:
     boot_id: str
     started_at: datetime = field(compare=False)
 
+    def __str__(self) -> str:
+        return f"PID {self.pid}"
+
+
+@dataclass(frozen=True, slots=True)
+class ReportedIdentity:
+    """One start of a server whose process bdops cannot see, as a command on this machine reports it.
+
+    A restart changes the `token`. `crashes` counts the automatic starts that keep it, as in a pod.
+    """
+
+    token: str
+    crashes: int = 0
+    started_at: datetime | None = field(default=None, compare=False)
+    pid: ClassVar[None] = None
+
+    def __str__(self) -> str:
+        return f"start {self.token}"
+
+
+Identity = ProcessIdentity | ReportedIdentity
+
 
 @dataclass(frozen=True, slots=True)
 class ServiceProcess:
     """A service's status and main process.
 
     `process` is None if there is no live process (zombies are dead), or the service uses plain commands without `pid`.
-    If the process exists but cannot be inspected, the status is `unknown`.
+    If the process exists but cannot be inspected, the status is `unknown`. A pod has an identity for as long as it
+    exists, so only its status shows that it has failed.
     """
 
     status: ServiceStatus
-    process: ProcessIdentity | None
+    process: Identity | None
 
 
 def read_processes(
@@ -89,7 +113,7 @@ def read_stale(
     if not listed:
         return {}
     processes = read_processes(pool, host, listed, timeout_s=timeout_s)
-    alive = {name: each.process for name, each in processes.items() if each.process}
+    alive = {name: each.process for name, each in processes.items() if isinstance(each.process, ProcessIdentity)}
     files = tuple(dict.fromkeys((path, listed[name].sudo) for name in alive for path in listed[name].files))
     if not files:
         return {}

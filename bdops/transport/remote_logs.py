@@ -1,4 +1,4 @@
-"""Locates, tails and follows a server's log over SSH."""
+"""Locates, tails and follows a server's log, over SSH or with a command on this machine."""
 
 from __future__ import annotations
 
@@ -6,14 +6,18 @@ import re
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from itertools import dropwhile
+from typing import NoReturn
 
 from bdops.core.model import Instance
 from bdops.core.shell import quote
 from bdops.errors import OperationFailed, StateUnknown, Unreachable
 from bdops.logs.entries import LEVEL, silent_s
+from bdops.transport.local_commands import follow_here
 from bdops.transport.services import managers
-from bdops.transport.services.actions import log_commands, log_locations
+from bdops.transport.services.actions import local_log, log_commands, log_locations
+from bdops.transport.services.local import LocalService
 from bdops.transport.ssh.command import Stream
 from bdops.transport.ssh.pool import NONE, SshPool
 
@@ -34,6 +38,8 @@ class LogSource:
     sudo: bool = False
 
     def __str__(self) -> str:
+        if local := local_log(self.instance):
+            return local.log_name()
         service = self.instance.service
         return self.path or (f"{service.manager}'s log of {service.unit}" if service else "")
 
@@ -43,6 +49,8 @@ def log_source(pool: SshPool, instance: Instance, *, timeout_s: float) -> LogSou
 
     Raises StateUnknown (LOG_UNKNOWN) if there is neither, and the errors of SshPool.run.
     """
+    if local_log(instance):
+        return LogSource(instance=instance)
     _require_login(instance)
     places, names = log_locations(instance)
     unreadable = None
@@ -73,6 +81,8 @@ def log_source(pool: SshPool, instance: Instance, *, timeout_s: float) -> LogSou
 
 def service_source(instance: Instance) -> LogSource:
     """Return the service manager's log, the only one that shows how a process exited. Raises as `log_source` does."""
+    if local_log(instance):
+        return LogSource(instance=instance)
     _require_login(instance)
     if instance.service is None or instance.service.manager == "commands":
         raise StateUnknown(
@@ -94,6 +104,8 @@ def _require_login(instance: Instance) -> None:
 def last_lines(pool: SshPool, source: LogSource, count: int, *, timeout_s: float) -> list[str]:
     """Return the last `count` lines. Raises StateUnknown with the host's error, and the errors of SshPool.run."""
     instance = source.instance
+    if local := local_log(instance):
+        return local.log(count)
     if source.path:
         argv = _with_sudo_if_needed(source, managers.end_of_file_argv(source.path, count))
     else:
@@ -117,6 +129,12 @@ def read_recent_log(
     Without a file, the service manager's log is read, limited to `within_s` for systemd. Raises the errors of
     SshPool.run.
     """
+    if local := local_log(instance):
+        text = "\n".join(local.log(size_bytes // _USUAL_LINE_BYTES))
+        lines = _whole_lines(text[-size_bytes:], size_bytes)
+        # A container's clock is in UTC, unless it was given the operator's time zone.
+        clocks = [f"{now:%F %T}" for now in (datetime.now(UTC), datetime.now(UTC).astimezone())]
+        return lines, silent_s(lines, clocks)
     for argv in log_commands(instance, managers.recent_log_argv(*log_locations(instance), size_bytes)):
         output = pool.run(instance.host, argv, timeout_s=timeout_s, max_output_bytes=2 * size_bytes).stdout
         if head := re.search(r"^@log (\d+) (\d*)\n", output, re.MULTILINE):  # after any login shell output
@@ -152,6 +170,8 @@ def follow_log(pool: SshPool, source: LogSource, count: int, take: Callable[[str
     Raises Unreachable when the connection ends, and OperationFailed (LOG_ENDED) when the remote command does.
     """
     instance, service = source.instance, source.instance.service
+    if local := local_log(instance):
+        _follow_local(pool, local, count, take)
     if source.path:
         argv = _with_sudo_if_needed(source, managers.growing_file_argv(source.path, count))
     else:
@@ -179,6 +199,17 @@ def follow_log(pool: SshPool, source: LogSource, count: int, take: Callable[[str
         f"could not follow {source} any longer: {error or f'the command exits {done.exit_status}'}",
         where=instance.name,
         code="LOG_ENDED",
+    )
+
+
+def _follow_local(pool: SshPool, local: LocalService, count: int, take: Callable[[str], None]) -> NoReturn:
+    if not (argv := local.follow_argv(count)):
+        raise StateUnknown(
+            "a `logs` command cannot be followed", where=local.name, hint="Omit --follow.", code="LOG_UNKNOWN"
+        )
+    status = follow_here(argv, _LineSplitter(take).feed, lambda: pool.is_closed)
+    raise OperationFailed(
+        f"could not follow {local.log_name()} any longer: {argv[0]} exits {status}", where=local.name, code="LOG_ENDED"
     )
 
 

@@ -1,1 +1,1 @@
-"""Queries and controls services through systemd, supervisord or plain commands."""
+"""Queries and controls services through systemd, supervisord, Docker, Kubernetes or plain commands."""

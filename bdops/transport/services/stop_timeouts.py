@@ -12,7 +12,7 @@ from functools import partial
 
 from bdops.core.model import Instance
 from bdops.errors import BdopsError
-from bdops.transport.services.actions import READ_TIMEOUT_S, log_commands, service_of
+from bdops.transport.services.actions import READ_TIMEOUT_S, local_service, log_commands, service_of
 from bdops.transport.ssh.pool import SshPool
 
 SUPERVISORD_DEFAULT_S = 10.0
@@ -36,6 +36,8 @@ def stop_timeout(pool: SshPool, instance: Instance) -> StopTimeout:
     """Return an instance's stop timeout. Raises ConfigError if the instance has no service."""
     service, output = service_of(instance), partial(_output, pool, instance)
     try:
+        if local := local_service(instance):
+            return StopTimeout(*local.stop_timeout())
         if service.manager == "systemd":
             properties = "--property=LoadState,TimeoutStopUSec"
             return parse_systemd_timeout(output("systemctl", "show", properties, "--", service.unit or ""))

@@ -70,6 +70,10 @@ class SshPool:
     def __exit__(self, *_: object) -> None:
         self.close()
 
+    @property
+    def is_closed(self) -> bool:
+        return self._closed
+
     def close(self) -> None:
         """Close all connections. Their threads then exit by themselves."""
         with self._lock:

@@ -98,8 +98,8 @@ def data_dirs(instances: Sequence[Instance]) -> tuple[str, ...]:
 
 
 def configured_services(instances: Sequence[Instance]) -> Mapping[str, Service]:
-    """Return the service of each instance that has one in the inventory."""
-    return {i.name: i.service for i in instances if i.service is not None}
+    """Return the service of each instance that has one on its host."""
+    return {i.name: i.service for i in instances if i.service and not i.service.runs_here}
 
 
 def read_host(

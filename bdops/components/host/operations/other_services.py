@@ -31,7 +31,7 @@ def check_other_services(
     local = [instance for instance in instances if _same_machine(instance.host, host)]
     results = read_all_processes(pool, list(filter(has_service, local)))
     services = {name: result for name, result in results.items() if isinstance(result, ServiceProcess)}
-    pids = {name: service.process.pid for name, service in services.items() if service.process}
+    pids = {name: service.process.pid for name, service in services.items() if service.process and service.process.pid}
     down = {name for name, service in services.items() if service.status.state in ("stopped", "failed", "absent")}
     candidates = [instance.name for instance in local if instance.host.address == host.address]
     others = _not_stopped([name for name in candidates if name not in down], stopped, pids)

@@ -41,6 +41,8 @@ def nodes_killing_containers(pool: SshPool, nodes: Sequence[Instance]) -> dict[s
 
 
 def _read_kill_mode(pool: SshPool, node: Instance, service: Service) -> str | None:
+    if service.runs_here:
+        return "they run inside the NodeManager's own container"
     unit = service.unit or ""
     if service.manager == "supervisord":
         return _why_supervisord_kills(supervisord_program(unit, supervisord_files(pool, node)))
