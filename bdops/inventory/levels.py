@@ -16,11 +16,9 @@ from bdops.inventory.origins import Layer
 from bdops.inventory.placement import Path, Scope
 from bdops.inventory.problems import spelling_hint
 
-FILLED = ("unit", "config", "start", "start_upgraded", "stop", "status", "pid", "files")
+_COMMANDS = ("start", "start_upgraded", "stop", "restart", "status", "pid", "identity", "logs")
+FILLED = ("unit", "config", "files", "container", "pod", "namespace", "context", *_COMMANDS)
 """The service fields in which placeholders such as {host} are substituted."""
-
-LOCAL_FILLED = ("restart", "identity", "logs", "container", "pod", "namespace", "context")
-_COMMANDS = ("start", "stop", "status", "pid", "restart", "identity", "logs")
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
 _TEMPLATE = re.compile(r"\{\{[^{}]*\}\}|\$\{\w+\}|\{[^{}]*[.\"$][^{}]*\}")
@@ -45,9 +43,7 @@ class Level:
         path = (*self.path, "service")
         values = set_fields(self.service)
         if fill:
-            values |= {
-                key: _filled(values[key], (*path, key), fill) for key in (*FILLED, *LOCAL_FILLED) if key in values
-            }
+            values |= {key: _filled(values[key], (*path, key), fill) for key in FILLED if key in values}
         return Layer(self.name, values, path)
 
     def vars_layer(self) -> Layer:

@@ -10,11 +10,11 @@ from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from bdops.core.gate import GateFacts, GateResult, Permission, Reason, describe, evaluate
+from bdops.core.gate import GateFacts, GateResult, Permission, Reason, describe, evaluate, gate_result
 from bdops.core.model import Deployment, Instance, SecretRef
 from bdops.core.plan import EMPTY, EXEMPT, SERVICE_ACTIONS, SOAK, Plan, Step, Target, soak_target, steps_in_waves
 from bdops.core.redaction import redact
-from bdops.core.restart_command import command_of
+from bdops.core.restart_command import command_of, shown_actions
 from bdops.core.shell import quote
 from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_list, plural
@@ -31,8 +31,14 @@ from bdops.jobs.stop_checks import (
     unknown_timeout_warning,
 )
 from bdops.plugin.driver import Driver, StartupCheck
-from bdops.transport.processes import ProcessIdentity, ServiceProcess
-from bdops.transport.services.actions import process_to_data, read_all_processes, service_of
+from bdops.transport.processes import ServiceProcess
+from bdops.transport.services.actions import (
+    objections,
+    process_to_data,
+    read_all_processes,
+    require_actions,
+    service_of,
+)
 from bdops.transport.services.stop_timeouts import stop_timeout
 from bdops.transport.ssh.pool import SshPool
 
@@ -102,14 +108,12 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
     Raises StateUnknown if a cluster ID is unknown, Refused if a gate refuses or is unknown, ConfigError for an instance
     without a service, and the errors of the hosts.
     """
-    _require_ssh(parts)
+    _require_services(parts)
     draft = _Draft(parts, options)
     for part in parts:
         draft.add(part)
-    for name in _touched(draft.steps):
-        service_of(draft.instances[name])
     _require_commands_can_run(draft)
-    waits, accepted = _decide(_cluster_results(draft, pool), draft.down)
+    waits, accepted = _decide(_service_results(draft) + _cluster_results(draft, pool), draft.down)
     processes = _processes(pool, draft.instances, draft.steps)
     accepted += _decide(_host_results(draft, processes), draft.down)[1]
     losses = measure_plan(draft.drivers, draft.steps, options.accepted)
@@ -136,11 +140,11 @@ def make_plan(command: str, cluster: str, parts: Sequence[Part], pool: SshPool, 
     return Planned(plan=plan, waits=waits, accepted=accepted)
 
 
-def _require_ssh(parts: Sequence[Part]) -> None:
-    """Fail before any read or gate if a selected instance cannot be managed, because its host has no SSH."""
-    for instance in (i for part in parts if part.verb for i in part.instances if i.name in part.names):
-        if instance.host.ssh.none:
-            service_of(instance)
+def _require_services(parts: Sequence[Part]) -> None:
+    """Fail before any read or gate if a selected instance has no SSH, and no local service that can do the job."""
+    for part in (part for part in parts if part.verb):
+        for instance in (i for i in part.instances if i.name in part.names and i.host.ssh.none):
+            require_actions(instance, (part.verb,))
 
 
 def _require_commands_can_run(draft: _Draft) -> None:
@@ -221,6 +225,19 @@ class _Draft:
 
     def note_skipped(self, results: Sequence[tuple[Step, GateResult]]) -> None:
         self.consequences += (f"a step will be refused: {describe(result.reasons[0])}" for _, result in results)
+
+
+def _service_results(draft: _Draft) -> list[tuple[Step, GateResult]]:
+    """Require that each service can do its steps, and evaluate the rules for containers and pods."""
+    steps = [(s, draft.instances[s.instance]) for s in draft.steps if s.instance and SERVICE_ACTIONS & set(s.acts)]
+    for step, instance in steps:
+        require_actions(instance, shown_actions(step))
+    reasons = objections([(instance, shown_actions(step)) for step, instance in steps])
+    return [
+        (step, gate_result((step.name,), against, draft.options.accepted))
+        for (step, _), against in zip(steps, reasons, strict=True)
+        if against
+    ]
 
 
 def _cluster_results(draft: _Draft, pool: SshPool) -> list[tuple[Step, GateResult]]:
@@ -451,12 +468,12 @@ def _flat(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def older_than(processes: Mapping[str, ServiceProcess | BdopsError], moment: datetime) -> list[str]:
-    """Return the instances whose process started before `moment` by its host's clock, or is not running."""
+    """Return the instances whose process started before `moment` by its host's clock, or at an unknown time."""
     old = []
     for name, result in processes.items():
         if isinstance(result, BdopsError):
             raise result
-        process: ProcessIdentity | None = result.process
-        if process is None or process.started_at < moment:
+        process = result.process
+        if process is None or process.started_at is None or process.started_at < moment:
             old.append(name)
     return old

@@ -24,8 +24,9 @@ from bdops.jobs.soak import soak
 from bdops.jobs.start_failure import cause_of_failure, lines_since
 from bdops.jobs.stop_checks import check_next_start, check_stop_timeout, startup_warnings
 from bdops.plugin.driver import DONE, Progress, RestartRules, pending
-from bdops.transport.processes import ProcessIdentity
+from bdops.transport.processes import Identity
 from bdops.transport.services import actions as services
+from bdops.transport.services.kubernetes import BudgetRefuses
 from bdops.transport.services.stop_timeouts import stop_timeout
 
 DOWN_POLLS = 2
@@ -139,6 +140,7 @@ def _run_action(run: Run, step: Step, index: int) -> None:
     if not already or action in SERVICE_ACTIONS:
         _wait_until_done(run, step, action, run.drivers[step.component].rules)
     run.note("verified", step=step.id, act=action, already=already)
+    _conclude(run, step, action)
 
 
 def _prepare(run: Run, step: Step, index: int) -> None:
@@ -399,19 +401,46 @@ def _perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
         assert step.instance is not None
         if action != "stop":
             run.log_before[step.id] = services.log_tail(run.pool, run.instances[step.instance], LOG_LINES)
-        command = command_of(step)
-        services.run_service_action(
-            run.pool,
-            run.instances[step.instance],
-            services.START_UPGRADED if action == "start" and command and command.start_upgraded else action,
-            action_id,
-            timeout_s=timeout_s,
-            say=lambda text: run.waiting(step, text),
-        )
+        _run_service_action(run, step, action, timeout_s)
     else:
         with run.running_action(step):
             driver.action(step, action).perform(step, Context(run, step, action_id, Deadline(timeout_s), attempt))
     run.note("act_ended", step=step.id, act=action)
+
+
+def _run_service_action(run: Run, step: Step, action: str, timeout_s: float) -> None:
+    """Run a service action, and wait while a disruption budget refuses it.
+
+    The gate runs again before each attempt, because a budget opens when a pod is ready, and not when it has caught up.
+    """
+    assert step.instance is not None
+    rules, command = run.drivers[step.component].rules, command_of(step)
+    deadline, peers = Deadline(rules.verify_timeout_s), len(run.in_flight)
+    while True:
+        try:
+            return services.run_service_action(
+                run.pool,
+                run.instances[step.instance],
+                services.START_UPGRADED if action == "start" and command and command.start_upgraded else action,
+                _action_id(run, step, action),
+                timeout_s=timeout_s,
+                say=lambda text: run.waiting(step, text),
+                planned=run.plan.processes.get(step.instance),
+            )
+        except BudgetRefuses as e:
+            if len(run.in_flight) < peers:  # The budget admits the steps of the wave in turn.
+                deadline, peers = Deadline(rules.verify_timeout_s), len(run.in_flight)
+            if deadline.is_over or run.control.pause.is_set():
+                raise
+            run.waiting(step, f"a disruption budget: {e.message}")
+        run.control.wait(rules.interval_s)
+        pass_gate(run, step, action, rules)
+        run.lease.check()
+
+
+def _conclude(run: Run, step: Step, action: str) -> None:
+    if action in SERVICE_ACTIONS and step.instance:
+        services.conclude_service_action(run.instances[step.instance], _action_id(run, step, action))
 
 
 def _is_done(run: Run, step: Step, action: str) -> bool:
@@ -451,25 +480,26 @@ class _Ended(Progress):
     """The service manager reports that the process has exited and will not be restarted."""
 
 
-def _process_progress(run: Run, step: Step, action: str) -> tuple[Progress, ProcessIdentity | None]:
+def _process_progress(run: Run, step: Step, action: str) -> tuple[Progress, Identity | None]:
     """Return whether the process is as expected after a service action, and if so its identity."""
     assert step.instance is not None
     instance = run.instances[step.instance]
     planned: Mapping[str, Any] | None = run.plan.processes.get(step.instance)
     # Checking the PID is cheaper than querying the service manager.
     if action == "restart" and planned and services.planned_runs(run.pool, instance, planned):
-        return pending(f"a new process: the old PID {planned['pid']} is still running"), None
+        old = f"PID {planned['pid']}" if "pid" in planned else "one"
+        return pending(f"a new process: the old {old} is still running"), None
     current = services.read_process(run.pool, instance)
     if action == "stop":
         if current.process is None and current.status.state in ("stopped", "failed"):
             return DONE, None
         return pending(f"the process to exit ({current.status.detail})"), None
-    if current.process is None and current.status.state in ("stopped", "failed"):
+    if current.status.state == "failed" or (current.process is None and current.status.state == "stopped"):
         return _Ended(done=False, waiting_for=f"the process, which has exited: {current.status.detail}"), None
     if current.process is None:
         return pending(f"the process to start ({current.status.detail})"), None
     if action == "restart" and not services.is_new_process(current.process, planned):
-        return pending(f"a new process: the old PID {current.process.pid} is still running"), None
+        return pending(f"a new process: the old {current.process} is still running"), None
     return DONE, current.process
 
 
@@ -515,7 +545,7 @@ class _Verification:
     required_polls: int
     progress: Progress = DONE
     state: Any = None
-    process: ProcessIdentity | None = None
+    process: Identity | None = None
     good_polls: int = 0
 
     def poll(self) -> bool:
@@ -546,7 +576,7 @@ class _Verification:
         return False
 
 
-def _still_runs(run: Run, step: Step, process: ProcessIdentity) -> bool:
+def _still_runs(run: Run, step: Step, process: Identity) -> bool:
     assert step.instance is not None
     return services.still_runs(run.pool, run.instances[step.instance], process)
 
@@ -569,5 +599,6 @@ def _verification_failure(run: Run, step: Step, action: str, progress: Progress,
         code="NOT_BACK",
     )
     error.cause = cause
+    _conclude(run, step, action)
     run.note("log_fetched", step=step.id, lines=list(log[-SHOWN_LOG_LINES:]))
     return error

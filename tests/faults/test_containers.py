@@ -98,11 +98,15 @@ def test_a_restart_that_is_killed_at_any_event_is_not_repeated(
 
 
 @ZK
-def test_an_eviction_waits_for_the_disruption_budget(lab: Lab, home: Path, setup: Setup) -> None:
+def test_an_eviction_waits_for_the_disruption_budget(
+    lab: Lab, home: Path, setup: Setup, eventually: Callable[..., object]
+) -> None:
     containers, _ = setup("zk", "kubernetes")
     (closed := containers.servers["node1"].directory / "closed").touch()
     with job_control.running(lab, home, "zk", "restart", "node1", "--yes", **containers.env) as (process, await_event):
-        await_event("waiting")
+        await_event("act_announced")
+        # The gate runs again before each attempt.
+        eventually(lambda: len(job_control.events_of(lab, "gate_passed")) >= 3, 60)
         assert containers.acts()["node1"] == []
         closed.unlink()
         _, err = process.communicate(timeout=120)
@@ -149,7 +153,7 @@ def test_what_a_pod_cannot_do_is_refused_before_any_change(setup: Setup) -> None
     for code, *argv in (
         ("POD_OPERATOR", "zk", "restart"),
         ("CANNOT_STOP", "zk", "stop", "node1"),
-        ("NEEDS_HOST", "zk", "restart", "node1", "--run", "true"),
+        ("COMMAND_NEEDS_SSH", "zk", "restart", "node1", "--run", "true"),
     ):
         refused = managed(*argv, "--yes", "-o", "json")
         assert (refused.returncode, refused.json["errors"][0]["code"]) == (5, code), refused.stdout

@@ -111,17 +111,6 @@ def require_actions(instance: Instance, actions: Collection[str]) -> None:
         )
 
 
-def require_host(instance: Instance) -> None:
-    """Raise Refused (NEEDS_HOST) unless bdops can run a command on the host while the instance is stopped."""
-    if instance.host.ssh.none or not service_of(instance).can_stop:
-        reason = "its host has `ssh: none`" if instance.host.ssh.none else "it cannot be stopped"
-        raise Refused(
-            f"refused, nothing was changed: this job runs a command while {instance.name} is stopped, but {reason}",
-            hint="Change its image or configuration with the tool that deploys it, then run a plain `restart`.",
-            code="NEEDS_HOST",
-        )
-
-
 def objections(steps: Sequence[tuple[Instance, Sequence[str]]]) -> list[tuple[Reason, ...]]:
     """Return, for each instance with its actions, the rules for containers that they break. Raises StateUnknown."""
 
