@@ -33,6 +33,7 @@ from bdops.jobs.stop_checks import (
 from bdops.plugin.driver import Driver, StartupCheck
 from bdops.transport.processes import ServiceProcess
 from bdops.transport.services.actions import (
+    local_service,
     objections,
     process_to_data,
     read_all_processes,
@@ -145,6 +146,16 @@ def _require_services(parts: Sequence[Part]) -> None:
     for part in (part for part in parts if part.verb):
         for instance in (i for i in part.instances if i.name in part.names and i.host.ssh.none):
             require_actions(instance, (part.verb,))
+            if any(other.component == "host" for other in parts):
+                raise _needs_ssh(instance)
+
+
+def _needs_ssh(instance: Instance) -> Refused:
+    return Refused(
+        f"no command can run on the host of {instance.name}, because it has `ssh: none`",
+        hint="Change the image or the files with the tool that owns them, then run a plain restart.",
+        code="COMMAND_NEEDS_SSH",
+    )
 
 
 def _require_commands_can_run(draft: _Draft) -> None:
@@ -153,11 +164,7 @@ def _require_commands_can_run(draft: _Draft) -> None:
             continue
         instance = draft.instances[step.instance]
         if instance.host.ssh.none:
-            raise Refused(
-                f"no command can run on the host of {instance.name}, because it has `ssh: none`",
-                hint="Change the image or the files with the tool that owns them, then run a plain restart.",
-                code="COMMAND_NEEDS_SSH",
-            )
+            raise _needs_ssh(instance)
         if command.start_upgraded and not service_of(instance).start_upgraded:
             raise Refused(
                 f"the service of {instance.name} has no `start_upgraded` in the inventory",
@@ -232,6 +239,7 @@ def _service_results(draft: _Draft) -> list[tuple[Step, GateResult]]:
     steps = [(s, draft.instances[s.instance]) for s in draft.steps if s.instance and SERVICE_ACTIONS & set(s.acts)]
     for step, instance in steps:
         require_actions(instance, shown_actions(step))
+    draft.consequences += dict.fromkeys(local.summary() for _, instance in steps if (local := local_service(instance)))
     reasons = objections([(instance, shown_actions(step)) for step, instance in steps])
     return [
         (step, gate_result((step.name,), against, draft.options.accepted))

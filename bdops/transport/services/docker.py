@@ -43,6 +43,11 @@ class Container(LocalService):
         detail = f"the container's status is {word}, exit code {state.get('ExitCode')}{cause}"
         return ServiceProcess(ServiceStatus(_STATES[word], detail), None)
 
+    def summary(self) -> str:
+        return "docker runs on this machine, " + (
+            "with the inventory's context" if self.service.context else "with its current context"
+        )
+
     def objections(self, actions: Sequence[str]) -> Iterator[Reason]:
         if "stop" in actions and self._inspect()["HostConfig"].get("AutoRemove"):
             harm = "it was started with --rm, so Docker deletes it and its anonymous volumes when it stops"

@@ -45,6 +45,9 @@ class Pod(LocalService):
         identity = ReportedIdentity(pod["metadata"]["uid"], container.get("restartCount", 0), started_at)
         return ServiceProcess(ServiceStatus(*_status(pod, container)), identity)
 
+    def summary(self) -> str:
+        return f"pods are evicted in the namespace {self.service.namespace} of the context {self.service.context}"
+
     def objections(self, actions: Sequence[str]) -> Iterator[Reason]:
         pod, subject = self._existing(), f"pod {self.service.pod}"
         labels = pod["metadata"].get("labels") or {}

@@ -36,6 +36,10 @@ class LocalService:
         token = hashlib.sha256(output.encode()).hexdigest()[:16]
         return ServiceProcess(ServiceStatus("running", "`identity` prints a value"), ReportedIdentity(token))
 
+    def summary(self) -> str:
+        """Return what a plan says about how the servers are controlled."""
+        return f"{(self.service.restart or self.service.stop)[0]} runs on this machine, as the inventory specifies"
+
     def objections(self, actions: Sequence[str]) -> Iterator[Reason]:
         """Yield the reasons to refuse these actions at planning time."""
         yield from ()
