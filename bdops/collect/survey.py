@@ -16,7 +16,7 @@ from bdops.checks.model import CheckResult, Severity, worst
 from bdops.checks.outage import Outage
 from bdops.checks.planned_work import PlannedWork, mute_planned_work
 from bdops.collect.parallel import read_all
-from bdops.core.model import CheckOverride, Cluster, Deployment, Mute
+from bdops.core.model import CheckOverride, Cluster, Deployment, Mute, Service
 from bdops.diagnosis.causes import Tier, merge_causation
 from bdops.diagnosis.survey import ReadHistory, Survey
 from bdops.plugin.component import Component, Observation
@@ -268,19 +268,28 @@ def _with_usable_hint(result: CheckResult, subject: Subject) -> CheckResult:
     is_down = result.advice and subject.component.causation.tier_of.get(result.code) is Tier.SERVER
     if not isinstance(target, Deployment) or not (is_down or any(_needs_ssh(hint) for hint in result.advice)):
         return result
-    hosts = {instance.name: instance.host for instance in target.instances}
-    blamed = [hosts[name] for finding in result.objects for name in finding.blames if name in hosts]
-    if not all(host.ssh.none for host in blamed or hosts.values()):
+    blames = {name for finding in result.objects for name in finding.blames}
+    instances = [instance for instance in target.instances if instance.name in blames] or target.instances
+    if not all(instance.host.ssh.none for instance in instances):
+        return result
+    is_local = all(instance.service and instance.service.runs_here for instance in instances)
+    unusable = [hint for hint in result.advice if any(_needs_ssh(hint, instance.service) for instance in instances)]
+    if is_local and not unusable:
         return result
     # A warning about the server holds however the operator reaches it.
-    remaining = [replace(hint, command=()) if _needs_ssh(hint) else hint for hint in result.advice]
+    remaining = [replace(hint, command=()) if hint in unusable else hint for hint in result.advice]
     return result.with_advice([*remaining, Advice("check.no_ssh").render()])
 
 
-def _needs_ssh(hint: Hint) -> bool:
+def _needs_ssh(hint: Hint, service: Service | None = None) -> bool:
+    local = service if service and service.runs_here else None
     match hint.command:
-        case ["bdops", "logs" | "ssh" | "exec" | "host", *_] | ["bdops", _, "start" | "stop" | "restart", *_]:
+        case ["bdops", "ssh" | "exec" | "host", *_]:
             return True
+        case ["bdops", "logs", *_]:
+            return not (local and (local.logs or local.manager != "commands"))
+        case ["bdops", _, "start" | "stop" | "restart" as verb, *_]:
+            return not (local and (local.can_stop or verb == "restart"))
     return False
 
 

@@ -85,7 +85,7 @@ def resolve_cluster(
         problems.add_consequence(
             (*path, "components", other.component),
             f"{first.name} and {other.name} have the same service, so restarting one would stop both",
-            hint="Give each server its own container, pod or command, with {host} or {process} in the name.",
+            hint="Give each server its own container, context, pod or command, with {host} or {process} in it.",
         )
     origins.layers[name] = {
         "host": (
