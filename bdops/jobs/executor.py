@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from itertools import chain, takewhile
 
 from bdops.core.gate import Permission, evaluate
-from bdops.core.plan import SOAK, Phase, Step
+from bdops.core.plan import COMMAND, SOAK, Phase, Step
 from bdops.core.restart_command import command_of
 from bdops.core.shell import quote
 from bdops.core.units import format_duration, plural
@@ -215,8 +215,13 @@ def _run_each_wave(
         for step in now:
             streak.add(step, worked=step.id not in failed)
         if allowed is not None and len(unit) == 1:
-            allowed -= now[0].batch[1] if now[0].batch else sum(SOAK not in step.acts for step in now)
+            allowed -= now[0].batch[1] if now[0].batch else sum(_counts_toward_limit(run, step) for step in now)
     return None
+
+
+def _counts_toward_limit(run: Run, step: Step) -> bool:
+    """In a job that changes servers with a command, `--stop-after` counts only them, and not a preparation."""
+    return SOAK not in step.acts and (bool(step.instance) or not any(COMMAND in s.args for s in run.plan.steps))
 
 
 def _is_inside_batch(run: Run, step: Step) -> bool:

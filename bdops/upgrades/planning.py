@@ -90,12 +90,10 @@ def is_same_upgrade(plan: Plan, instances: Mapping[str, Instance], request: Upgr
     wanted = PreflightArgs(upgrade_to=request.to, selected=request.selected)
     if not any(PREFLIGHT in step.acts and step_arguments(step, PreflightArgs) == wanted for step in plan.steps):
         return False
+    commands = ((instances.get(step.instance or ""), command) for step in plan.steps if (command := command_of(step)))
     return all(
-        step.instance in instances
-        and RestartCommand(run=command.run, undo=command.undo)
-        == shell_command(request.run, request.undo, instances[step.instance])
-        for step in plan.steps
-        if (command := command_of(step))
+        instance and shell_command(request.run, request.undo, instance) == RestartCommand(run=c.run, undo=c.undo)
+        for instance, c in commands
     )
 
 
