@@ -28,7 +28,9 @@ COMPARED = {
     "ZK_RELEASE",
 }
 """Left out where nobody is in step or leads, which others say, or where no server tells its limit or version."""
-ALL = {c.code for c in COMPONENT.checks if "_BACKUP_" not in c.code} - OF_HOSTS - COMPARED
+OF_SETTINGS = {"ZK_SETTINGS_DIFFER", "ZK_RESTART_PENDING", "ZK_CERTIFICATES"}
+"""Left out: these states have no settings and no certificates."""
+ALL = {c.code for c in COMPONENT.checks if "_BACKUP_" not in c.code} - OF_HOSTS - COMPARED - OF_SETTINGS
 
 # For each state, every check that is not OK, with its severity and objects.
 EXPECTED: dict[str, dict[str, tuple[str, set[str]]]] = {

@@ -1,0 +1,96 @@
+"""The order, the warnings and the verification of a rollout, and the choice of a server's file."""
+
+from __future__ import annotations
+
+import pytest
+
+from bdops.cli.settings import parse_assignments
+from bdops.core.gate import GateFacts
+from bdops.core.model import Host, Instance
+from bdops.core.plan import Target, steps_in_waves
+from bdops.core.server_settings import Setting, SettingsFile
+from bdops.errors import UsageError
+from bdops.plugin.server_settings import FileLocation, SettingsSupport
+from bdops.server_settings.editing import plan_edits
+from bdops.server_settings.file_commands import file_change
+from bdops.server_settings.files import FoundFile, choose_file, parse_found_files
+from bdops.server_settings.rollout import ServerChange, rollout_targets, rollout_warnings
+from bdops.server_settings.rollout_actions import unapplied
+
+SUPPORT = SettingsSupport(
+    read_running=lambda *_: {}, file=FileLocation(name="a.cfg", format="properties"), per_server=("id",)
+)
+CHANGES = {"a": "2"}
+
+
+def change(host, text="a=1\n"):
+    instance = Instance(
+        cluster="prod", component="zk", host=Host(name=host, address=host), roles=frozenset(), settings=None
+    )
+    edits = plan_edits("properties", text, CHANGES)
+    return ServerChange(
+        instance=instance,
+        running={},
+        file=SettingsFile(name=instance.name),
+        text=text,
+        edits=edits,
+        change=file_change("/a.cfg", text, edits),
+    )
+
+
+def test_the_first_server_of_each_role_restarts_alone():
+    servers = [change(host) for host in ("j1", "d1", "d2", "d3")]
+    names = [server.instance.name for server in servers]
+    restarts = [Target(name=n, instance=n, acts=("restart",), role=n[-2], rank=int(n[-2] == "d")) for n in names]
+    waves = steps_in_waves("zk", rollout_targets(restarts, servers, CHANGES), GateFacts(names=frozenset(names)))
+    assert [[step.name for step in wave] for wave in waves] == [names[:1], names[1:2], names[2:]]
+    assert waves[0][0].acts == ("check-file", "restart", "verify-settings")
+
+
+@pytest.mark.parametrize(
+    ("text", "count"),
+    [("# Ansible managed\n", 1), ("# {{ ansible_managed }}\n", 1), ("# HEADER: by puppet\n", 1), ("dir=/ansible\n", 0)],
+)
+def test_a_managed_file_gets_a_warning(text, count):
+    assert len(rollout_warnings(SUPPORT, [change("n1", text), change("n2", text)], CHANGES)) == count
+
+
+@pytest.mark.parametrize(
+    ("value", "setting", "is_applied"),
+    [
+        ("2", Setting(value="2", kind="file"), True),
+        ("2", Setting(value="1", kind="file"), False),
+        ("2", Setting(value="1", kind="dynamic", started_with="2"), False),
+        (None, Setting(value="1", kind="default"), True),
+        (None, Setting(value="1", kind="file"), False),
+    ],
+)
+def test_the_new_value_is_read_back(value, setting, is_applied):
+    assert (not any(unapplied(SUPPORT, {"a": value}, {"a": setting}))) is is_applied
+
+
+@pytest.mark.parametrize("arguments", [["a"], ["=1"], ["a b=1"], ["a=1", "a=2"], ["a=1\nb=2"], ["a=\udcff"]])
+def test_an_argument_cannot_add_another_key(arguments):
+    with pytest.raises(UsageError):
+        parse_assignments(arguments)
+
+
+@pytest.mark.parametrize(("own_id", "path"), [("2", "/2"), ("3", None)])
+def test_the_file_of_another_server_on_the_host_is_not_chosen(own_id, path):
+    files = [FoundFile(path=f"/{number}", text=f"id={number}\n") for number in (1, 2)]
+    chosen = choose_file(SUPPORT, files, {"id": Setting(value=own_id)})
+    assert (chosen and chosen.path) == path
+
+
+@pytest.mark.parametrize(
+    ("times", "changed"),
+    [
+        ("@changed 900.0", False),
+        ("@changed 900.0 990.0", True),
+        ("@changed 990.0\n@with 990.2", None),
+        ("@changed", None),
+    ],
+)
+def test_a_file_counts_as_changed_after_the_start_unless_the_server_wrote_it(times, changed):
+    output = f"motd\n@now 1000.0 100.00 100\n@process 7 5000\n@keys k\n@file /a\n{times}\n @file /b\r\n \n@end\n"
+    assert parse_found_files(output) == [FoundFile(path="/a", text="@file /b\r\n", changed=changed, overridden=("k",))]
