@@ -29,7 +29,7 @@ show() {
   [ -e "$1" ] || [ ! -x "${1%/*}/" ] || { echo @missing; return; }
   text=$(try cat -- "$1" && echo .) || { echo @unreadable; return; }
   echo "@changed" $(try stat -L -c %.3Z -- "$1") $(try stat -c %.3Z -- "$1")
-  [ -z "$with" ] || echo "@with" $(try stat -c %.3Z -- "$(printf '%s\n' "$text" | sed -n "s/^$with=//p")")
+  [ -z "$with" ] || echo "@with" $(stat -c %.3Z -- "$(printf '%s\n' "$text" | sed -n "s/^$with=//p")" 2>/dev/null)
   printf '%s\n' "${text%.}" | sed 's/^/ /'
 }
 announce() { echo "@process ${process#/proc/} ${20}"; }
