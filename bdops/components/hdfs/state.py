@@ -122,6 +122,7 @@ class JournalNodeState:
     promised_epoch: int | None = None
     last_txid: int | None = None
     txns_written: int | None = None
+    version: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

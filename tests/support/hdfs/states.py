@@ -8,7 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from bdops.collect.state_file import load_state
+from bdops.components.hdfs.settings import Settings
 from bdops.components.hdfs.state import DataNodeProbe, ExpectedInstance, HdfsState, VolumeState
+from bdops.core.model import Deployment, Host, Instance, Service, Ssh
 
 GB = 1 << 30
 DATA = Path(__file__).parent / "data"
@@ -103,3 +105,20 @@ def cluster_with_volumes(*nodes: list[VolumeState], version: str = "3.3.6") -> H
         named = tuple(replace(v, uuid=f"DS-{n}-{k}") for k, v in enumerate(volumes))
         state = with_datanode(state, n, volumes=named, version=version, **totals)
     return state
+
+
+def deployment_of(state: HdfsState, service: Service | None = None, **settings: Any) -> Deployment:
+    """Return an inventory with the state's instances. Their hosts have no SSH."""
+    instances = (
+        Instance(
+            cluster="prod",
+            component="hdfs",
+            host=Host(name=e.host, address="127.0.0.1", ssh=Ssh(none=True)),
+            roles=frozenset({e.role}),
+            process=e.role,
+            settings=Settings(**settings),
+            service=service,
+        )
+        for e in state.expected or ()
+    )
+    return Deployment(cluster="prod", component="hdfs", instances=tuple(instances), settings=Settings(**settings))

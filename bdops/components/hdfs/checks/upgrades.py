@@ -145,5 +145,6 @@ CHECKS: tuple[Check[HdfsState], ...] = (
         needs=("namenodes", "datanodes"),
         uses=("rolling_upgrade",),
         thresholds=(Threshold("age", "s", 3 * 86400, None),),
+        expected_in_rollout=True,
     ),
 )

@@ -348,7 +348,18 @@ class NameNode:
 
     def rolling_upgrade(self) -> pb.RollingUpgradeInfoProto | None:
         """Return the rolling upgrade in progress, or None."""
-        request = pb.RollingUpgradeRequestProto(action=pb.RollingUpgradeActionProto.QUERY)
+        return self._rolling_upgrade(pb.RollingUpgradeActionProto.QUERY)
+
+    def prepare_rolling_upgrade(self) -> None:
+        """Begin a rolling upgrade, unless one is in progress. The standby then creates the rollback image."""
+        self._rolling_upgrade(pb.RollingUpgradeActionProto.START)
+
+    def finalize_rolling_upgrade(self) -> None:
+        """End the rolling upgrade, if there is one, and delete its rollback data."""
+        self._rolling_upgrade(pb.RollingUpgradeActionProto.FINALIZE)
+
+    def _rolling_upgrade(self, action: pb.RollingUpgradeActionProto) -> pb.RollingUpgradeInfoProto | None:
+        request = pb.RollingUpgradeRequestProto(action=action)
         response = self.connection.call(CLIENT, "rollingUpgrade", request, pb.RollingUpgradeResponseProto)
         return response.rollingUpgradeInfo if response.HasField("rollingUpgradeInfo") else None
 

@@ -233,7 +233,7 @@ def datanode_state(
         ),
         failed_volumes=facts.failed_volumes if facts else (),
         failed_volume_count=max(len(failed), facts.failed_volume_count if facts else 0),
-        version=report.version or None,
+        version=report.version or (facts.version if facts else None),
         transfers=report.transfers,
     )
 

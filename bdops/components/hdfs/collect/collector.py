@@ -503,6 +503,8 @@ def read_journalnode(server: Server, journal: str) -> JournalNodeState:
                 return replace(state, error=describe_error(e), error_kind=error_kind(e))
         try:
             bean, _ = http.bean(parse.journal_bean(journal))
+            with suppress(StateUnknown):
+                state = replace(state, version=parse.journalnode_version(http.bean(parse.JOURNALNODE_INFO)[0]))
             return replace(
                 state,
                 promised_epoch=int(bean["LastPromisedEpoch"]) if state.promised_epoch is None else state.promised_epoch,

@@ -19,6 +19,8 @@ Bean = Mapping[str, Any]
 # NameNodeInfo are not cached, so only slowly changing values are taken from FSNamesystem.
 NAMENODE_INFO = "Hadoop:service=NameNode,name=NameNodeInfo"
 DATANODE_INFO = "Hadoop:service=DataNode,name=DataNodeInfo"
+DATANODE_ACTIVITY = "Hadoop:service=DataNode,name=DataNodeActivity-*"
+JOURNALNODE_INFO = "Hadoop:service=JournalNode,name=JournalNodeInfo"
 NAMESYSTEM_STATE = "Hadoop:service=NameNode,name=FSNamesystemState"
 NAMESYSTEM = "Hadoop:service=NameNode,name=FSNamesystem"
 NAMENODE_STATUS = "Hadoop:service=NameNode,name=NameNodeStatus"
@@ -44,6 +46,7 @@ class NodeFacts:
     failed_volumes: tuple[str, ...]
     failed_volume_count: int
     leaving: Leaving | None = None
+    version: str | None = None
 
 
 def live_nodes(info: Bean) -> dict[str, NodeFacts]:
@@ -62,6 +65,7 @@ def live_nodes(info: Bean) -> dict[str, NodeFacts]:
             failed_volumes=tuple(_path(f) for f in failed),
             failed_volume_count=int(node.get("volfails", len(failed))),
             leaving=leaving.get(str(node.get("xferaddr"))),
+            version=node.get("version"),
         )
     return facts
 
@@ -135,6 +139,11 @@ def block_pools(datanode: Bean) -> dict[str, set[str]]:
         if pool:  # There is none before the first handshake with that NameNode.
             pools.setdefault(str(pool), set()).add(str(host))
     return pools
+
+
+def journalnode_version(info: Bean) -> str | None:
+    """Return the version from JournalNodeInfo, which has it since Hadoop 3.3 in the form `3.3.6, rCOMMIT`."""
+    return str(info.get("Version") or "").partition(",")[0] or None
 
 
 def checkpoint_at(namesystem: Bean) -> datetime | None:

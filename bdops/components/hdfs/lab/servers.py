@@ -21,6 +21,7 @@ from bdops.errors import BdopsError, NotAuthorised
 from bdops.lab import kdc, security
 from bdops.lab.model import Program, ProgressCallback
 from bdops.lab.security import OPERATOR
+from bdops.lab.supervision import start_with_arguments
 from bdops.transport.hadoop import connections
 from bdops.transport.hadoop.rpc import Connection
 from bdops.transport.hadoop.server_files import WEBAPPS
@@ -358,7 +359,7 @@ def inventory(lab: Lab) -> Mapping[str, Any]:
                 **_settings(lab, host, role),
                 "site_file": str(node(lab, host).conf_dir / "hdfs-site.xml"),
                 **({"server_name": kdc.host_name(host)} if lab.kerberos else {}),
-                "service": {"files": [str(f) for f in _files(lab, host)]},
+                "service": _service(lab, host, role),
             }
             for host in DATANODES
             for role in roles_of(host)
@@ -378,6 +379,9 @@ def _settings(lab: Lab, host: str, role: str) -> dict[str, Any]:
     return {}
 
 
-def _files(lab: Lab, host: str) -> list[Path]:
-    """Return the files whose change makes a host's servers stale."""
-    return [node(lab, host).conf_dir / name for name in ("core-site.xml", "hdfs-site.xml")]
+def _service(lab: Lab, host: str, role: str) -> dict[str, list[str]]:
+    """Return the files whose change makes a server stale, and a NameNode's first start after an upgrade."""
+    service = {"files": [str(node(lab, host).conf_dir / name) for name in ("core-site.xml", "hdfs-site.xml")]}
+    if role == "namenode":
+        service["start_upgraded"] = start_with_arguments(lab.host(host), role, "-rollingUpgrade started")
+    return service

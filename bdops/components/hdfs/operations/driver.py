@@ -32,6 +32,8 @@ from bdops.components.hdfs.operations.disks import balance, reconfigure
 from bdops.components.hdfs.operations.job_marker import open_notes
 from bdops.components.hdfs.operations.rebalance import balancer, bandwidth
 from bdops.components.hdfs.operations.rebalance.balancer import Balancer
+from bdops.components.hdfs.operations.upgrade import actions as rolling_upgrade
+from bdops.components.hdfs.operations.upgrade.upgrader import FINALIZE, HdfsUpgrader
 from bdops.components.hdfs.operations.usage import empty_trash
 from bdops.components.hdfs.operations.usage import rules as trash_rules
 from bdops.components.hdfs.settings import HdfsRules, Settings
@@ -87,6 +89,7 @@ from bdops.transport.hadoop.startup_files import check_startup
 from bdops.transport.note_markers import NoteJobMarker
 from bdops.transport.services.actions import why_not_readable
 from bdops.transport.ssh.pool import SshPool
+from bdops.upgrades.actions import UPGRADE_EFFECTS, UPGRADE_UNDO_NOTES, require_rollback, upgrade_actions
 
 READ_LIMIT_S = 6.0
 """A poll waits this long for a hung server, unless `--timeout` is larger."""
@@ -113,6 +116,8 @@ UNDO_NOTES: Mapping[str, str] = {
     balance.BALANCE_VOLUMES: "Blocks that were moved between disks stay where they are.",
     **dict.fromkeys(decommission_steps.REMOVALS, "The DataNodes are put back into service."),
     **dict.fromkeys(reconfigure.ACTIONS, "A volume that was added is removed, and one that was removed is added."),
+    **rolling_upgrade.UNDO_NOTES,
+    **UPGRADE_UNDO_NOTES,
 }
 
 
@@ -308,10 +313,23 @@ class HdfsDriver(BaseDriver):
             **{name: partial(self._decommission_action, name) for name in decommission_steps.ACTIONS},
             **{name: partial(self._restore_action, step, name) for name in copying.ACTIONS},
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
+            **rolling_upgrade.actions(self.service),
+            **upgrade_actions(self.upgrader),
         }
 
     def effects(self) -> Mapping[str, Effect]:
-        return losses.effects(self._deployment, self.service, self.volume_changer)
+        return {
+            **losses.effects(self._deployment, self.service, self.volume_changer),
+            **rolling_upgrade.effects(self.service),
+            **UPGRADE_EFFECTS,
+        }
+
+    def upgrader(self) -> HdfsUpgrader:
+        return HdfsUpgrader(self, self._deployment, self._pool, self.open_repository)
+
+    def require_undoable(self, state: HdfsState, steps: Sequence[Step]) -> None:
+        require_rollback(self.upgrader(), state, steps)
+        rolling_upgrade.require_datanodes_first(self.view(state), steps)
 
     def _decommission_action(self, name: str) -> Action:
         return self._decommissioner().action(name)
@@ -354,6 +372,9 @@ class HdfsDriver(BaseDriver):
             balance.BALANCE_VOLUMES: lambda: self.disk_balancer().obstacles(step),
             **dict.fromkeys(reconfigure.ACTIONS, lambda: self.volume_changer().obstacles(step)),
             empty_trash.EMPTY_TRASH: lambda: self._trash_obstacles(step),
+            FINALIZE: lambda: rolling_upgrade.finalize_obstacles(
+                self.view(self.read(timeout_s=request_timeout(READ_LIMIT_S)))
+            ),
             **dict.fromkeys(
                 decommission_steps.REMOVALS,
                 lambda: self._decommissioner().obstacles(step_arguments(step, decommission_steps.DecommissionArgs)),

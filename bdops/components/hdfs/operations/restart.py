@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from bdops.components.hdfs.facts.nodes import in_rolling_upgrade
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.state import RoleName, datanode_at
 from bdops.core.plan import Target
@@ -55,6 +56,11 @@ FEW_DATANODES = 10
 """This is an estimate. With more DataNodes, a writer is unlikely to exclude nearly all of them."""
 DOWN_RANKS: Mapping[RoleName, int] = {"journalnode": 0, "namenode": 1, "zkfc": 2, "datanode": 3}
 """Servers that are down start before any running one is touched, dependencies first."""
+PairRanks = Mapping[RoleName, tuple[int, int]]
+"""The ranks of NameNodes and controllers: on a standby's host, and on the active NameNode's."""
+RESTART_RANKS: PairRanks = {"zkfc": (20, 40), "namenode": (30, 31)}
+UPGRADE_RANKS: PairRanks = {"namenode": (20, 30), "zkfc": (21, 31)}
+"""In an upgrade, each controller follows its NameNode, so that the standby NameNode is the canary."""
 
 
 def down(view: HdfsView) -> dict[str, str]:
@@ -68,7 +74,9 @@ def down(view: HdfsView) -> dict[str, str]:
     return reasons
 
 
-def targets(view: HdfsView, instances: Collection[str], verb: str) -> tuple[Target, ...]:
+def targets(
+    view: HdfsView, instances: Collection[str], verb: str, ranks: PairRanks = RESTART_RANKS
+) -> tuple[Target, ...]:
     """Return the ordered targets of `restart`, `stop` or `start`. Instances outside the inventory are ignored."""
     known = [view.by_name[name] for name in instances if name in view.by_name]
     can_fail_over = len(view.names_by_role("namenode")) > 1
@@ -80,7 +88,7 @@ def targets(view: HdfsView, instances: Collection[str], verb: str) -> tuple[Targ
             name=name,
             instance=name,
             acts=tuple(a for a in actions if a != "failover" or can_fail_over),
-            rank=_rank(view, name, role, verb),
+            rank=_rank(view, name, role, verb, ranks),
             rack=rack_of(view, name),
             role=role,
             leader_last=role in ("namenode", "zkfc"),
@@ -106,15 +114,14 @@ def _without_active(view: HdfsView, ordered: tuple[Target, ...]) -> tuple[Target
     )
 
 
-def _rank(view: HdfsView, name: str, role: RoleName, verb: str) -> int:
+def _rank(view: HdfsView, name: str, role: RoleName, verb: str, ranks: PairRanks) -> int:
     if verb == "start" or view.availability(name) == "down":
         return DOWN_RANKS[role]
     if role == "journalnode":
         return 10 if view.why_not_in_sync(name) else 11
-    if role == "zkfc":
-        return 40 if is_active(view, name) else 20
-    if role == "namenode":
-        return 31 if is_active(view, name) else 30
+    if role in ranks:
+        standby, active = ranks[role]
+        return active if is_active(view, name) else standby
     return 50
 
 
@@ -154,6 +161,8 @@ def consequences(view: HdfsView, instances: Collection[str], verb: str) -> tuple
             *_writer_warnings(view, datanodes),
             *_single_replica_warnings(view, datanodes),
         ]
+    if in_rolling_upgrade(view.state):
+        lines.append("the rolling upgrade stays open, also after a downgrade, until `bdops hdfs upgrade finalize`")
     return tuple(lines)
 
 

@@ -51,6 +51,10 @@ class TestBeans:
         assert len(facts) == 4
         assert [(f.failed_volumes, f.failed_volume_count) for f in failed.values()] == [(("/data/hdfs/data2",), 1)]
 
+    def test_datanode_versions_come_from_jmx(self, info: dict[str, object]) -> None:
+        """The RPC report of Hadoop 3.3 has none."""
+        assert {facts.version for facts in parse.live_nodes(info).values()} == {"3.5.0"}
+
     def test_transactions_and_name_directories(self, info: dict[str, object]) -> None:
         assert parse.txids(info) == (1356, 0)
         assert parse.failed_name_dirs(info) == ()
