@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bdops.checks.advice import Advice
 from bdops.checks.pages import with_texts
 from bdops.components.hdfs.checks import CHECKS
 from bdops.components.hdfs.checks.causation import CAUSATION, find_outage
+from bdops.components.hdfs.collect.certificates import read_certificates
 from bdops.components.hdfs.collect.collector import candidate_readings, read_state
 from bdops.components.hdfs.collect.endpoints import ENDPOINTS
+from bdops.components.hdfs.collect.server_settings import RULES as SETTING_RULES
+from bdops.components.hdfs.collect.server_settings import SUPPORT
 from bdops.components.hdfs.facts.nodes import active_namenodes
 from bdops.components.hdfs.facts.status import unresponsive_datanodes
 from bdops.components.hdfs.gates.stop import READINGS, RULES, gate_facts
@@ -25,6 +30,8 @@ from bdops.core.model import Deployment, Instance
 from bdops.plugin.component import Component
 from bdops.plugin.discovery import Discoverer, Discovery
 from bdops.plugin.driver import AccessFile, Driver
+from bdops.plugin.server_settings import ROLLOUT_RULES
+from bdops.server_settings.collect import with_server_settings
 
 if TYPE_CHECKING:
     from bdops.transport.ssh.pool import SshPool
@@ -33,6 +40,15 @@ if TYPE_CHECKING:
 JMX_CHECKS = frozenset(
     {"HDFS_NAMENODE_HEAP", "HDFS_RPC_QUEUE", "HDFS_NAME_DIR_FAILED", "HDFS_CHECKPOINT_AGE", "HDFS_STANDBY_LAG"}
 )
+
+
+def collect_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[str] | None = None) -> HdfsState:
+    """Collect the requested fields. The certificates come last, because the settings say which ports use TLS."""
+    end = time.monotonic() + timeout_s
+    state: HdfsState = with_server_settings(read_state, SUPPORT)(deployment, timeout_s=timeout_s, readings=readings)
+    if readings is not None and "certificates" not in readings:
+        return state
+    return replace(state, certificates=read_certificates(deployment, state, timeout_s=max(0.1, end - time.monotonic())))
 
 
 def serving(state: HdfsState) -> Mapping[str, bool | None]:
@@ -107,10 +123,10 @@ COMPONENT = Component(
     silence=find_outage,
     advise_unknown=advise_unknown,
     depends_on=("zk",),
-    read_state=read_state,
+    read_state=collect_state,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**RULES, **LEAVE_RULES, **BALANCE_RULES, **DISK_RULES, **TRASH_RULES},
+    gate_rules={**ROLLOUT_RULES, **RULES, **LEAVE_RULES, **BALANCE_RULES, **DISK_RULES, **TRASH_RULES, **SETTING_RULES},
     gate_readings=READINGS,
     candidate_readings=candidate_readings,
     driver=driver,
@@ -122,4 +138,5 @@ COMPONENT = Component(
     endpoints=ENDPOINTS,
     lists=LISTS,
     changes=CHANGE_TRACKING,
+    server_settings=SUPPORT,
 )

@@ -104,6 +104,9 @@ class Settings:
     scanned_files: int = 2000
     """A namespace with up to this many files and directories is listed by checks and safety checks. For a larger one,
     bdops queries the NameNode's block lists."""
+    compared_datanodes: int = 16
+    """How many DataNodes a check compares the settings of. Each costs an HTTP request and an SSH connection.
+    `bdops hdfs settings` reads all."""
     snapshot_dirs: tuple[str, ...] = ()
     """The HDFS directories that should have snapshots. The first is the default destination."""
     quota_dirs: tuple[str, ...] = ()
@@ -117,8 +120,8 @@ class Settings:
     hadoop_command: str = "hadoop"
     """The path or name of the `hadoop` program on the cluster's hosts, for restores and the balancer."""
     site_file: str = "/etc/hadoop/conf/hdfs-site.xml"
-    """The server's hdfs-site.xml on its host. It is parsed before a stop. `disks --add`, `--remove` and
-    `decommission --streams` change it."""
+    """The server's hdfs-site.xml on its host. It is parsed before a stop, and compared with the running settings.
+    `settings rollout`, `disks --add`, `--remove` and `decommission --streams` change it."""
     image_dir: str | None = None
     """The directory for NameNode images on the machine that runs bdops."""
     hadoop_home: str | None = None

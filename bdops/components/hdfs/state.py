@@ -11,6 +11,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import ClassVar, Literal
 
+from bdops.checks.expiry import ListenerCertificate
+from bdops.core.server_settings import ServerSettings, SettingsFile
 from bdops.logs.rules import ServerLog
 from bdops.snapshots.status import SnapshotStatus
 
@@ -525,6 +527,9 @@ class HdfsState:
     """The NameNode images in the inventory's `image_dir`."""
     logs: tuple[ServerLog, ...] | None = None
     """The logs of the servers that are down."""
+    server_settings: tuple[ServerSettings, ...] | None = None
+    settings_files: tuple[SettingsFile, ...] | None = None
+    certificates: tuple[ListenerCertificate, ...] | None = None
 
     def expected_of(self, role: RoleName) -> tuple[ExpectedInstance, ...]:
         return tuple(e for e in self.expected or () if e.role == role)

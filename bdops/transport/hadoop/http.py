@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from email.utils import parsedate_to_datetime
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
 from bdops.core.model import Tls
@@ -19,6 +19,14 @@ from bdops.transport.http_errors import NoConnection
 OLDER_PORTS = {9870: 50070, 9871: 50470, 9864: 50075, 9865: 50475}
 """These were the web ports before Hadoop 3 (HDFS-9427). HDP 3 still uses them."""
 MINIMUM_BYTES_PER_S = 16 << 10
+
+
+class Property(NamedTuple):
+    """One key of a running configuration. `resource` is the file that set it, or `programmatically`."""
+
+    key: str
+    value: str
+    resource: str
 
 
 class HttpServer(Http):
@@ -59,6 +67,10 @@ class HttpServer(Http):
         return parse_beans(response.body, where=self.where), _date(response.headers.getlist("Date"))
 
     def configuration(self) -> Mapping[str, str]:
+        """Return the values of `properties` by key."""
+        return {item.key: item.value for item in self.properties()}
+
+    def properties(self) -> list[Property]:
         """Return the running configuration, including defaults.
 
         Raises BadStatus, or StateUnknown for an invalid response.
@@ -66,7 +78,8 @@ class HttpServer(Http):
         # Hadoop 2 uses the `format` parameter, and Hadoop 3 the header.
         response = self.ask("/conf?format=json", headers={"Accept": "application/json"}).expect()
         try:
-            return {p["key"]: str(p["value"]) for p in json.loads(response.body)["properties"]}
+            properties = json.loads(response.body)["properties"]
+            return [Property(str(p["key"]), str(p["value"]), str(p.get("resource", ""))) for p in properties]
         except (ValueError, TypeError, KeyError, RecursionError) as e:
             raise StateUnknown(
                 f"the response of /conf is not that of a Hadoop server: {e!r}", where=self.where

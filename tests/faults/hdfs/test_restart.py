@@ -212,7 +212,8 @@ def test_the_active_namenode_never_stops_while_the_standby_hangs(lab: Lab, bdops
 
 @pytest.mark.thorough
 def test_only_the_servers_whose_configuration_changed_are_stale(lab: Lab, bdops: Bdops) -> None:
-    (hdfs.node(lab, "node4").conf_dir / "hdfs-site.xml").touch()
+    """Only hdfs-site.xml is compared by its values."""
+    (hdfs.node(lab, "node4").conf_dir / "core-site.xml").touch()
     planned = bdops("hdfs", "restart", "node3,node4", "--only", "stale", "--dry-run", "-o", "json")
     assert planned.returncode == 0, planned.stderr
     assert "node4/datanode" in planned.stdout

@@ -23,7 +23,9 @@ from bdops.components.hdfs.checks import (
     transfers,
     upgrades,
 )
+from bdops.components.hdfs.collect.server_settings import SUPPORT
 from bdops.components.hdfs.state import HdfsState
+from bdops.server_settings.checks import settings_checks
 
 CHECKS: tuple[Check[HdfsState], ...] = (
     *namenodes.CHECKS,
@@ -43,5 +45,6 @@ CHECKS: tuple[Check[HdfsState], ...] = (
     *quotas.CHECKS,
     *routers.CHECKS,
     *authentication.CHECKS,
+    *settings_checks("hdfs", SUPPORT),
     *snapshots.CHECKS,
 )

@@ -1,7 +1,8 @@
-"""The check that WebHDFS requires Kerberos where RPC does."""
+"""The checks that WebHDFS requires Kerberos where RPC does, and that no certificate is about to expire."""
 
 from __future__ import annotations
 
+from bdops.checks.expiry import DAYS_LEFT, expiry_verdict
 from bdops.checks.model import Check, Limits, Severity, Verdict
 from bdops.components.hdfs.checks.common import (
     instance_finding,
@@ -9,6 +10,7 @@ from bdops.components.hdfs.checks.common import (
 from bdops.components.hdfs.state import (
     HdfsState,
 )
+from bdops.server_settings.collect import RUNNING
 
 
 def check_open_web(state: HdfsState, limits: Limits) -> Verdict | None:
@@ -21,4 +23,11 @@ def check_open_web(state: HdfsState, limits: Limits) -> Verdict | None:
     return Verdict(summary, findings)
 
 
-CHECKS: tuple[Check[HdfsState], ...] = (Check("HDFS_WEB_OPEN", check_open_web, needs=("namenodes",)),)
+def check_certificates(state: HdfsState, limits: Limits) -> Verdict | None:
+    return expiry_verdict(state.certificates or (), state.taken_at, limits["days_left"])
+
+
+CHECKS: tuple[Check[HdfsState], ...] = (
+    Check("HDFS_WEB_OPEN", check_open_web, needs=("namenodes",)),
+    Check("HDFS_CERTIFICATES", check_certificates, uses=("certificates", RUNNING), thresholds=(DAYS_LEFT,)),
+)

@@ -10,6 +10,7 @@ import typer
 from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
+from bdops.cli.settings import add_settings
 from bdops.cli.upgrade import add_upgrade
 from bdops.components.hdfs.commands import decommission, disks, rebalance, snapshots, usage
 
@@ -115,4 +116,5 @@ rebalance.register(app)
 disks.register(app)
 snapshots.register(app)
 usage.register(app)
+add_settings(app, "hdfs")
 add_upgrade(app, "hdfs", "3.5", finalizes=True)

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from bdops.components.hdfs.client.namenode import NameNode, Nameservice
 from bdops.components.hdfs.client.servers import FailoverController, JournalServer
 from bdops.components.hdfs.collect import parse
+from bdops.components.hdfs.collect.server_settings import MAIN_CLASSES
 from bdops.components.hdfs.lab import config
 from bdops.components.hdfs.lab.releases import release_of
 from bdops.errors import BdopsError, NotAuthorised
@@ -38,12 +39,6 @@ START_S = 600
 """This allows for a busy machine. An idle one needs 25 s."""
 CALL_TIMEOUT_S = 3.0
 HEAPS_MB = {"namenode": 128, "zkfc": 48, "journalnode": 64, "datanode": 80}
-MAINS = {
-    "namenode": "org.apache.hadoop.hdfs.server.namenode.NameNode",
-    "zkfc": "org.apache.hadoop.hdfs.tools.DFSZKFailoverController",
-    "journalnode": "org.apache.hadoop.hdfs.qjournal.server.JournalNode",
-    "datanode": "org.apache.hadoop.hdfs.server.datanode.DataNode",
-}
 PORTS = {"namenode": (8020, 9870), "zkfc": (8019,), "journalnode": (8485, 8480), "datanode": (9866, 9867, 9864)}
 ENV = {"HADOOP_USER_NAME": config.USER}
 
@@ -197,7 +192,7 @@ def programs(lab: Lab) -> list[Program]:
             name=role,
             host=host.name,
             instance=f"hdfs/{host.name}/{role}",
-            argv=argv(lab, host.name, heap_mb=HEAPS_MB[role], main=MAINS[role]),
+            argv=argv(lab, host.name, heap_mb=HEAPS_MB[role], main=MAIN_CLASSES[role]),
             env=ENV,
             stop_wait_s=15,
         )
@@ -261,8 +256,8 @@ def _format(lab: Lab) -> None:
 
     with ThreadPoolExecutor(2) as pool:
         tasks: list[Callable[[], Any]] = [
-            lambda: tool(MAINS["namenode"], "-format", "-force", "-nonInteractive"),
-            lambda: tool(MAINS["zkfc"], "-formatZK", "-force", "-nonInteractive"),
+            lambda: tool(MAIN_CLASSES["namenode"], "-format", "-force", "-nonInteractive"),
+            lambda: tool(MAIN_CLASSES["zkfc"], "-formatZK", "-force", "-nonInteractive"),
         ]
         for done in [pool.submit(task) for task in tasks]:
             done.result()

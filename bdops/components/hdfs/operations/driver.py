@@ -20,6 +20,7 @@ from bdops.components.hdfs.client.servers import DataNodeServer, FailoverControl
 from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.collect.collector import read_exactly, unread_state
 from bdops.components.hdfs.collect.node_survey import NOTHING_SURVEYED, is_small, same_datanodes, survey_datanodes
+from bdops.components.hdfs.collect.server_settings import SUPPORT
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.stop import READINGS, gate_facts
 from bdops.components.hdfs.operations import losses, progress, restart
@@ -80,6 +81,7 @@ from bdops.plugin.driver import (
     find_gate,
 )
 from bdops.plugin.job_marker import JobMarker
+from bdops.server_settings.rollout_actions import RolloutActions
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.planning import RequestInfo
 from bdops.snapshots.record import RESTORE, SNAPSHOT_ACTIONS, Repository, SnapshotRecord
@@ -177,6 +179,7 @@ class HdfsDriver(BaseDriver):
         self._opened = ExitStack()
         self._service: Nameservice | None = None
         self._namenodes_only = False
+        self._rollout = RolloutActions(SUPPORT, deployment, pool)
 
     def read(self, *, timeout_s: float) -> HdfsState:
         """Collect what gates and verifications need, including other nameservices on the same DataNodes."""
@@ -315,6 +318,7 @@ class HdfsDriver(BaseDriver):
             **{name: partial(self._snapshot_action, step, name) for name in SNAPSHOT_ACTIONS - {RESTORE}},
             **rolling_upgrade.actions(self.service),
             **upgrade_actions(self.upgrader),
+            **self._rollout.actions(),
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -322,12 +326,14 @@ class HdfsDriver(BaseDriver):
             **losses.effects(self._deployment, self.service, self.volume_changer),
             **rolling_upgrade.effects(self.service),
             **UPGRADE_EFFECTS,
+            **self._rollout.effects(),
         }
 
     def upgrader(self) -> HdfsUpgrader:
         return HdfsUpgrader(self, self._deployment, self._pool, self.open_repository)
 
     def require_undoable(self, state: HdfsState, steps: Sequence[Step]) -> None:
+        self._rollout.require_undoable(steps)
         require_rollback(self.upgrader(), state, steps)
         rolling_upgrade.require_datanodes_first(self.view(state), steps)
 

@@ -21,7 +21,6 @@ from bdops.errors import Refused, StateUnknown
 from bdops.transport.ssh.pool import SshPool
 from bdops.upgrades.actions import VERIFY_VERSION
 from bdops.upgrades.catalog import read_catalog
-from bdops.upgrades.planning import upgrade_of
 from tests.support.hdfs.states import datanode, deployment_of, healthy, with_datanode, with_namenodes
 
 SERVICE = Service(start_upgraded=("start-upgraded",))
@@ -48,7 +47,7 @@ def upgrader(state: HdfsState) -> HdfsUpgrader:
 def concerns(state: HdfsState, selected: list[str] | None = None, service: Service = SERVICE) -> dict[str, list[str]]:
     """Return the objects of each rule that needs only the state, and finds any."""
     hdfs = driver(state, service).upgrader()
-    conditions = hdfs.conditions(state, upgrade_of(hdfs, state, "3.5", selected))
+    conditions = hdfs.conditions(state, hdfs.upgrade(state, "3.5", selected))
     assert conditions.keys() == read_catalog("hdfs").rules.keys()
     objects = {code: [c.object for c in conditions[code]()] for code in conditions.keys() - QUERYING}
     return {code: names for code, names in objects.items() if names}
@@ -97,7 +96,7 @@ def test_datanodes_are_not_upgraded_before_the_namenodes() -> None:
 def test_the_standby_is_the_canary_and_each_controller_follows_its_namenode() -> None:
     state = running("3.3.6")
     hdfs = upgrader(state)
-    upgrade = upgrade_of(hdfs, state, "3.5", None)
+    upgrade = hdfs.upgrade(state, "3.5", None)
     assert [target.acts for target in hdfs.preparations(state, upgrade)] == [(PREPARE,)]
     assert [target.name.split("/", 2)[2] for target in hdfs.restarts(state, upgrade)] == [
         *("node2/namenode", "node2/zkfc", "node1/namenode", "node1/zkfc"),
@@ -108,7 +107,7 @@ def test_the_standby_is_the_canary_and_each_controller_follows_its_namenode() ->
 def test_an_open_upgrade_refuses_every_restart_but_its_own() -> None:
     state = running("3.5.0", rolling_upgrade=OPEN)
     hdfs = upgrader(state)
-    target = hdfs.restarts(state, upgrade_of(hdfs, state, "3.5", None))[0]
+    target = hdfs.restarts(state, hdfs.upgrade(state, "3.5", None))[0]
     facts = driver(state).gate(state, {})
     assert [reason.rule for reason in evaluate(facts, {target.name}).reasons] == ["HDFS_ROLLING_UPGRADE"]
     assert evaluate(facts, {target.name}, target.args[EXEMPT]).reasons == ()
@@ -116,13 +115,13 @@ def test_an_open_upgrade_refuses_every_restart_but_its_own() -> None:
 
 def test_a_datanode_that_a_finalized_upgrade_left_behind_opens_no_new_one() -> None:
     state = running("3.5.0")
-    assert upgrader(state).preparations(state, upgrade_of(upgrader(state), state, "3.5", None)) == ()
+    assert upgrader(state).preparations(state, upgrader(state).upgrade(state, "3.5", None)) == ()
 
 
 def test_a_stopped_datanode_has_no_version_and_counts_unless_it_is_decommissioned() -> None:
     probe = DataNodeProbe(instance=datanode(4), error="refused", error_kind="not_running")
     state = with_datanode(running("3.5.0", datanode_probes=(probe,)), 4, live=False)
-    assert upgrade_of(upgrader(state), state, "3.5", None).versions[datanode(4)] is None
+    assert upgrader(state).upgrade(state, "3.5", None).versions[datanode(4)] is None
     removed = with_datanode(state, 4, admin_state="decommissioned")
     assert datanode(4) not in upgrader(removed).default_servers(removed)
 
