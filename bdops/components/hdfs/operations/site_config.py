@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import re
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from xml.sax.saxutils import escape
 
 from bdops.components.hdfs.client.servers import Reconfiguration, ReconfigurationStatus
 from bdops.components.hdfs.operations.decommission.feasibility import PENDING_RULE
@@ -16,6 +14,7 @@ from bdops.core.model import Instance
 from bdops.core.shell import command
 from bdops.core.units import format_duration, format_list
 from bdops.errors import OperationFailed, Refused
+from bdops.server_settings.editing import apply_edits, plan_edits
 from bdops.transport.hadoop import connections
 from bdops.transport.hadoop.rpc import RemoteError
 from bdops.transport.hadoop.site_xml import parse_site_xml
@@ -28,9 +27,6 @@ RECONFIGURE_TIMEOUT_S = 600.0
 
 A DataNode scans an added volume, and waits for the readers of a removed one.
 """
-_COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
-_PROPERTY = re.compile(r"[ \t]*<property\b.*?</property>[ \t]*\n?", re.DOTALL)
-_VALUE = re.compile(r"<value\s*/>|<value\b[^>]*>.*?</value>", re.DOTALL)
 
 
 def set_site_values(text: str, values: Mapping[str, str | None]) -> str:
@@ -38,25 +34,7 @@ def set_site_values(text: str, values: Mapping[str, str | None]) -> str:
 
     Raises ValueError if the result would not have exactly these values.
     """
-    wanted = {key: value for key, value in {**parse_site_xml(text), **values}.items() if value is not None}
-    for key, value in values.items():
-        if parse_site_xml(text).get(key) != value:
-            text = _set_value(text, key, value)
-    if parse_site_xml(text) != wanted:
-        raise ValueError(f"{format_list(values)} cannot be changed automatically; a key may be in the file twice")
-    return text
-
-
-def _set_value(text: str, key: str, value: str | None) -> str:
-    uncommented = _COMMENT.sub(lambda comment: "#" * len(comment[0]), text)
-    matches = [p for p in _PROPERTY.finditer(uncommented) if re.search(rf"<name>\s*{re.escape(key)}\s*</name>", p[0])]
-    if value is None:
-        return text[: matches[-1].start()] + text[matches[-1].end() :] if matches else text
-    new = f"<value>{escape(value)}</value>"
-    if matches and (old := _VALUE.search(uncommented, matches[-1].start(), matches[-1].end())):
-        return text[: old.start()] + new + text[old.end() :]
-    end = max(0, uncommented.rfind("</configuration>"))
-    return f"{text[:end]}  <property><name>{key}</name>{new}</property>\n{text[end:]}"
+    return apply_edits(text, plan_edits("xml", text, values))
 
 
 @dataclass(frozen=True, slots=True)

@@ -162,9 +162,13 @@ def test_a_value_is_changed_and_nothing_else() -> None:
     assert set_site_values(set_site_values(SITE, {"b": "2"}), {"b": None}) == SITE
 
 
-def test_a_file_that_is_not_understood_is_left_alone() -> None:
+def test_a_key_that_is_set_twice_is_removed_twice() -> None:
     twice = SITE.replace("<name>empty", "<name>a")
-    for text in ("<configuration>", "<configuration/>", twice):
+    assert parse_site_xml(set_site_values(twice, {"a": None, "b": "1"})) == {"b": "1"}
+
+
+def test_a_file_that_is_not_understood_is_left_alone() -> None:
+    for text in ("<configuration>", "<configuration/>"):
         with pytest.raises(ValueError):
             set_site_values(text, {"a": None, "b": "1"})
 
