@@ -51,6 +51,9 @@ COMMAND = "restart_command"
 EXEMPT = "exempt"
 """The argument that lists the acceptable rules that the job itself triggers, such as that against a rolling upgrade."""
 
+UPGRADED = "upgraded"
+"""The argument of a `start` step whose server needs the inventory's `service.start_upgraded`."""
+
 FINISHED = "finished"
 """The argument that tells `Driver.reversal` whether the job finished a step. Plans do not store it."""
 

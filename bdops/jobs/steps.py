@@ -11,7 +11,7 @@ from bdops.core import gate
 from bdops.core.gate import GateResult, Permission, describe, evaluate
 from bdops.core.loss import LOSS_GREW, LossQuery
 from bdops.core.model import Hooks
-from bdops.core.plan import EMPTY, GATE, SERVICE_ACTIONS, SOAK, TAKES_DOWN, Step
+from bdops.core.plan import EMPTY, GATE, SERVICE_ACTIONS, SOAK, TAKES_DOWN, UPGRADED, Step
 from bdops.core.restart_command import RUN, RestartCommand, command_of, rollback_step
 from bdops.core.shell import quote
 from bdops.core.units import format_duration
@@ -415,13 +415,14 @@ def _run_service_action(run: Run, step: Step, action: str, timeout_s: float) -> 
     """
     assert step.instance is not None
     rules, command = run.drivers[step.component].rules, command_of(step)
+    is_upgraded = command.start_upgraded if command else step.args.get(UPGRADED)
     deadline, peers = Deadline(rules.verify_timeout_s), len(run.in_flight)
     while True:
         try:
             return services.run_service_action(
                 run.pool,
                 run.instances[step.instance],
-                services.START_UPGRADED if action == "start" and command and command.start_upgraded else action,
+                services.START_UPGRADED if action == "start" and is_upgraded else action,
                 _action_id(run, step, action),
                 timeout_s=timeout_s,
                 say=lambda text: run.waiting(step, text),

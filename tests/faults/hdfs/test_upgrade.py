@@ -98,10 +98,14 @@ def test_an_undo_downgrades_datanodes_and_then_namenodes(optional_lab: Lab, opti
     succeed(optional_bdops, *UPGRADE, "@namenode,node4")
     assert status(optional_bdops) == ("mixed", {"namenode": {NEW}, "journalnode": {OLD}, "datanode": {OLD, NEW}})
     assert layouts(optional_lab) == {"layoutVersion=-66"}
-    upgraded = restarted(optional_lab)
+    upgraded, job = restarted(optional_lab), job_control.job_folders(optional_lab)[0].name
     assert refusal(optional_lab, optional_bdops, *FINALIZE) == "UPGRADE_INCOMPLETE"
 
-    succeed(optional_bdops, "jobs", "undo", job_control.job_folders(optional_lab)[0].name, "--yes")
+    standby, _ = standby_and_active(optional_lab)
+    optional_lab.kill("namenode", standby)
+    succeed(optional_bdops, "hdfs", "start", f"{standby}/namenode", "--yes")
+
+    succeed(optional_bdops, "jobs", "undo", job, "--yes")
     assert restarted(optional_lab)[0] == "node4/datanode"
     assert sorted(restarted(optional_lab)) == sorted(upgraded)
     assert status(optional_bdops) == ("not finalized", {"namenode": {OLD}, "journalnode": {OLD}, "datanode": {OLD}})

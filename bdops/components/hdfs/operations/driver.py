@@ -21,6 +21,7 @@ from bdops.components.hdfs.client.webhdfs import WebFiles
 from bdops.components.hdfs.collect.collector import read_exactly, unread_state
 from bdops.components.hdfs.collect.node_survey import NOTHING_SURVEYED, is_small, same_datanodes, survey_datanodes
 from bdops.components.hdfs.collect.server_settings import SUPPORT
+from bdops.components.hdfs.facts.nodes import in_rolling_upgrade
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.gates.stop import READINGS, gate_facts
 from bdops.components.hdfs.operations import losses, progress, restart
@@ -283,7 +284,10 @@ class HdfsDriver(BaseDriver):
         return restart.is_active(self.view(state), instance)
 
     def targets(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
-        return restart.targets(self.view(state), instances, verb)
+        targets = restart.targets(self.view(state), instances, verb)
+        if verb == "start" and in_rolling_upgrade(state):
+            return tuple(rolling_upgrade.starting_upgraded(t, self._instances[t.name]) for t in targets)
+        return targets
 
     def consequences(self, state: HdfsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         if verb != "start" and any(n.out_of_service and n.instance in instances for n in state.namenodes or ()):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -14,7 +15,8 @@ from bdops.components.hdfs.operations.upgrade.upgrader import FINALIZE, PREPARE,
 from bdops.components.hdfs.state import HdfsState
 from bdops.core.gate import Permission, Reason, unknown_reason
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
-from bdops.core.plan import Step
+from bdops.core.model import Instance
+from bdops.core.plan import UPGRADED, Step, Target
 from bdops.core.step_arguments import step_arguments
 from bdops.core.units import format_list, plural
 from bdops.errors import OperationFailed, Refused
@@ -82,6 +84,13 @@ def _rollback_data(service: Callable[[], Nameservice], query: LossQuery) -> Iter
             unit="bytes",
             announced_by=("finalize",),
         )
+
+
+def starting_upgraded(target: Target, instance: Instance) -> Target:
+    """Until `finalize`, an upgraded NameNode needs `-rollingUpgrade started` at every start. An old one accepts it."""
+    if target.role != "namenode" or instance.service is None or not instance.service.start_upgraded:
+        return target
+    return replace(target, note="with service.start_upgraded", args={**target.args, UPGRADED: True})
 
 
 def require_datanodes_first(view: HdfsView, steps: Sequence[Step]) -> None:

@@ -16,7 +16,7 @@ from bdops.components.hdfs.operations.upgrade.upgrader import PREPARE, HdfsUpgra
 from bdops.components.hdfs.state import DataNodeProbe, HdfsState, RollingUpgrade
 from bdops.core.gate import evaluate
 from bdops.core.model import Service
-from bdops.core.plan import EXEMPT, Step
+from bdops.core.plan import EXEMPT, UPGRADED, Step
 from bdops.errors import Refused, StateUnknown
 from bdops.transport.ssh.pool import SshPool
 from bdops.upgrades.actions import VERIFY_VERSION
@@ -111,6 +111,13 @@ def test_an_open_upgrade_refuses_every_restart_but_its_own() -> None:
     facts = driver(state).gate(state, {})
     assert [reason.rule for reason in evaluate(facts, {target.name}).reasons] == ["HDFS_ROLLING_UPGRADE"]
     assert evaluate(facts, {target.name}, target.args[EXEMPT]).reasons == ()
+
+
+def test_a_namenode_starts_with_the_option_until_the_upgrade_is_finalized() -> None:
+    def upgraded(state: HdfsState) -> list[str]:
+        return [t.name for t in driver(state).targets(state, [NN2, datanode(4)], "start") if t.args.get(UPGRADED)]
+
+    assert (upgraded(running("3.5.0", rolling_upgrade=OPEN)), upgraded(running("3.5.0"))) == ([NN2], [])
 
 
 def test_a_datanode_that_a_finalized_upgrade_left_behind_opens_no_new_one() -> None:
