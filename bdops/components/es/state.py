@@ -11,6 +11,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Literal
 
+from bdops.checks.expiry import ListenerCertificate
+from bdops.core.server_settings import ServerSettings, SettingsFile
 from bdops.logs.rules import ServerLog
 
 _STRICT: dict[str, Any] = {"extra": "forbid"}
@@ -591,3 +593,7 @@ class EsState:
     """The number of mapped fields, for the newest index of some series."""
     logs: tuple[ServerLog, ...] | None = None
     """The log tails of nodes that do not respond or have not joined the cluster."""
+    certificates: tuple[ListenerCertificate, ...] | None = None
+    """The certificates that nodes present on their ports, for the nodes without `Server.certificates`."""
+    server_settings: tuple[ServerSettings, ...] | None = None
+    settings_files: tuple[SettingsFile, ...] | None = None

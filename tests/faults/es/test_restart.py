@@ -4,10 +4,7 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -18,33 +15,12 @@ from bdops.components.es.lab.servers import is_settled
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support import job_control
+from tests.support.es.cluster_settings import cluster_settings
+from tests.support.es.under_load import assert_well_observed, master_of, observed
 
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(600)]
-INDEX = "observed"
 ENABLE = "cluster.routing.allocation.enable"
 CALL_S = 30.0
-
-
-@contextmanager
-def observed(lab: Lab) -> Iterator[job_control.Observed]:
-    """Clients work while this lasts; afterwards the report is there, and the index of their documents is gone."""
-    node = any_node(lab)
-    node.delete(INDEX, timeout_s=CALL_S)
-    mapping = {"properties": {"n": {"type": "long"}, "text": {"type": "text"}}}
-    body = {"settings": {"number_of_shards": 2, "number_of_replicas": 1}, "mappings": mapping}
-    node.put(INDEX, body, {"wait_for_active_shards": "all"}, timeout_s=CALL_S)
-    urls = ",".join(f"http://{lab.host(h).address}:{es.HTTP_PORT}" for h in es.HOSTS)
-    try:
-        with job_control.observing("es", INDEX, urls, timeout_s=120) as report:
-            yield report
-    finally:
-        any_node(lab).delete(INDEX, timeout_s=CALL_S)
-
-
-def master_of(lab: Lab) -> str:
-    params = {"filter_path": "master_node,nodes.*.name"}
-    view = any_node(lab).get("_cluster/state/master_node,nodes", params, timeout_s=CALL_S)
-    return str(view["nodes"][view["master_node"]]["name"])
 
 
 def others_of(lab: Lab) -> list[str]:
@@ -61,11 +37,6 @@ def newest_job(lab: Lab) -> str:
     return job_control.job_folders(lab)[0].name
 
 
-def cluster_settings(lab: Lab) -> dict[str, Any]:
-    response = any_node(lab).get("_cluster/settings", {"flat_settings": "true"}, timeout_s=CALL_S)
-    return {level: response[level] for level in ("persistent", "transient") if response[level]}
-
-
 def set_allocation(lab: Lab, level: str, value: str | None) -> None:
     any_node(lab).put("_cluster/settings", {level: {ENABLE: value}}, timeout_s=CALL_S)
 
@@ -74,17 +45,6 @@ def assert_nothing_is_left(lab: Lab) -> None:
     assert not job_control.newest_state(lab).active_overrides
     assert not job_control.remains(lab)
     assert cluster_settings(lab) == {}
-
-
-def assert_well_observed(report: job_control.Observed) -> None:
-    """Every acknowledged document is there once, all requests were served, one node was down at most."""
-    assert report["violations"] == []
-    assert report["documents"] > 200
-    assert report["stored"] >= report["documents"]
-    assert report["most_down"] <= 1, report["down_seen"]
-    assert report["fewest_members"] >= 2
-    assert report["most_masters"] == 1
-    assert report["samples"] > 20
 
 
 @pytest.mark.thorough  # two minutes; tests/lab/versions restarts a node, Kafka and HDFS are restarted whole

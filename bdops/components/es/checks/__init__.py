@@ -29,7 +29,9 @@ from bdops.components.es.checks import (
     unassigned,
     versions,
 )
+from bdops.components.es.collect.server_settings import SUPPORT
 from bdops.components.es.state import EsState
+from bdops.server_settings.checks import settings_checks
 
 _TOPICS = (
     nodes,
@@ -57,4 +59,7 @@ _TOPICS = (
     versions,
     expiry,
 )
-CHECKS: tuple[Check[EsState], ...] = tuple(check for topic in _TOPICS for check in topic.CHECKS)
+CHECKS: tuple[Check[EsState], ...] = (
+    *(check for topic in _TOPICS for check in topic.CHECKS),
+    *settings_checks("es", SUPPORT),
+)

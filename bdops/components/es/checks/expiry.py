@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from bdops.checks.advice import Advice
 from bdops.checks.expiry import DAY_S, DAYS_LEFT, ListenerCertificate, expiry_verdict
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.es.state import EsState
@@ -37,12 +40,15 @@ def check_certificates(state: EsState, limits: Limits) -> Verdict | None:
         for server in state.servers
         for certificate in server.certificates or ()
     ]
-    return expiry_verdict(
+    certificates += state.certificates or ()
+    verdict = expiry_verdict(
         certificates, state.taken_at, limits["days_left"], name=lambda c: f"{names[c.instance]}:{c.listener}"
     )
+    ports = [key.partition("/")[2] for key in state.unread if key.startswith("certificates/")]
+    return replace(verdict, notices=[Advice("es.certificates.unread", ports=ports)]) if verdict and ports else verdict
 
 
 CHECKS: tuple[Check[EsState], ...] = (
     Check("ES_LICENSE", check_license, needs=("license",), thresholds=(DAYS_LEFT,)),
-    Check("ES_CERTIFICATES", check_certificates, needs=("servers",), thresholds=(DAYS_LEFT,)),
+    Check("ES_CERTIFICATES", check_certificates, needs=("servers",), uses=("certificates",), thresholds=(DAYS_LEFT,)),
 )

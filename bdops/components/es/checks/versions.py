@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.es.checks.common import instances
-from bdops.components.es.facts.indices import is_system_index
-from bdops.components.es.facts.nodes import FIRST_ES_MAJOR, is_opensearch, node_versions, parse_version, version_key
+from bdops.components.es.facts.mixed_versions import major_version, too_old_indices
+from bdops.components.es.facts.nodes import node_versions, parse_version, version_key
 from bdops.components.es.facts.stale_settings import archived_settings
-from bdops.components.es.state import EsState, Index
+from bdops.components.es.state import EsState
 from bdops.core.indexes import group_by
 from bdops.core.units import format_list
 
@@ -65,24 +65,17 @@ def _diagnose_archived(state: EsState) -> Advice:
 
 def _notice_old_indices(state: EsState, running: Iterable[str]) -> Advice | None:
     """Find the indices, including system indices, with which the next major version does not start."""
-    opensearch = is_opensearch(state)
-
-    def major_version(version: str) -> int:
-        """Return the major version. OpenSearch treats Elasticsearch 7 as its own version 1."""
-        major = parse_version(version)[0]
-        return major - 6 if opensearch and major >= FIRST_ES_MAJOR else major
-
-    current = max(map(major_version, running))
-    old = (index for index in state.indices or () if index.created_by and major_version(index.created_by) < current)
-    names = sorted((i.name for i in old if not (i.from_snapshot or _stays_readable(i, current))), key=is_system_index)
-    return Advice("es.versions.old_indices", indices=names, next=current + 1) if names else None
-
-
-def _stays_readable(index: Index, major: int) -> bool:
-    """Return whether the next version accepts the index. Version 9 accepts read-only ones (`IndexMetadataVerifier`)."""
-    return major >= 8 and (index.sealed or not index.open)
+    following = max(major_version(state, version) for version in running) + 1
+    names = [index.name for index in too_old_indices(state, following)]
+    return Advice("es.versions.old_indices", indices=names, next=following) if names else None
 
 
 CHECKS: tuple[Check[EsState], ...] = (
-    Check("ES_VERSIONS", check_versions, needs=("servers",), uses=("indices", "members", "settings")),
+    Check(
+        "ES_VERSIONS",
+        check_versions,
+        needs=("servers",),
+        uses=("indices", "members", "settings"),
+        expected_in_rollout=True,
+    ),
 )

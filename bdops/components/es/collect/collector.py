@@ -19,6 +19,7 @@ from bdops.collect.parallel import Collected, describe_error, read_all
 from bdops.components.es.client.errors import CONNECTION_REFUSED, PROXY, SecurityNotInitializedError
 from bdops.components.es.client.http import Node, TooManyRequestsError, node_name
 from bdops.components.es.collect import followers, mappings, overload, parse, policies, recoveries
+from bdops.components.es.collect.certificates import with_certificates
 from bdops.components.es.collect.cluster_state import (
     STATE_PARAMS,
     STATE_PATH,
@@ -111,6 +112,8 @@ def read_state(deployment: Deployment, *, timeout_s: float, readings: frozenset[
         except BdopsError as e:
             broken[instance.name] = e
     state = collect_through(nodes, deployment, wanted, timeout_s=timeout_s, broken=broken)
+    if readings is None or "certificates" in readings:
+        state = with_certificates(deployment, state, max(0.1, deadline - time.monotonic() - MARGIN_S))
     return with_logs(deployment, state, deadline) if readings is None or "logs" in readings else state
 
 

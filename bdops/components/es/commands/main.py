@@ -9,7 +9,8 @@ import typer
 from bdops.cli.component import component_app, show_report
 from bdops.cli.options import SelectorArgument, StateOption
 from bdops.cli.session import get_session
-from bdops.components.es.commands import drain, indices, rebalance, repositories, reroute, snapshots
+from bdops.cli.upgrade import add_upgrade
+from bdops.components.es.commands import drain, indices, rebalance, repositories, reroute, settings, snapshots
 
 app = component_app("es")
 
@@ -29,6 +30,8 @@ drain.register(app)
 rebalance.register(app)
 reroute.register(app)
 indices.register(app)
+settings.register(app)
+add_upgrade(app, "es", "8.19")
 
 
 @app.command(reads=True)

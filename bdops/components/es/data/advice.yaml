@@ -734,6 +734,9 @@ es.followers.leader_deleted_opensearch:
     The leader index no longer exists. If it was deleted on purpose, send `POST _plugins/_replication/INDEX/_stop`. The
     follower keeps its data.
 
+es.certificates.unread:
+  text: "These ports showed no certificate, so its expiry is unknown: {ports:list}."
+
 es.versions.finish_upgrade:
   text: Finish the upgrade with {nodes:list}. Until then, shards cannot move from newer nodes to older ones.
   warning: Do not downgrade a node.

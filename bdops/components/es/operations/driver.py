@@ -6,15 +6,18 @@ import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import nullcontext
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from bdops.collect.parallel import read_all
 from bdops.components.es.client.http import Node
 from bdops.components.es.client.names import name_batches
 from bdops.components.es.collect.cluster_state import StateCache
 from bdops.components.es.collect.collector import collect_node_reports, collect_through, with_node_reports
 from bdops.components.es.collect.parse import NodeReport
 from bdops.components.es.collect.recoveries import Recoveries
+from bdops.components.es.collect.server_settings import SUPPORT
 from bdops.components.es.facts import drain_feasibility, filter_changes
 from bdops.components.es.facts.stale_settings import ARCHIVED, CLUSTER, ENABLE, FILTERS, VOTING_EXCLUSIONS
 from bdops.components.es.facts.stale_settings import stale_settings as find_stale_settings
@@ -26,6 +29,8 @@ from bdops.components.es.operations.rebalance import execute, moves, requests
 from bdops.components.es.operations.reroute import plan
 from bdops.components.es.operations.reroute.execute import Rerouter
 from bdops.components.es.operations.retention import steps as retention
+from bdops.components.es.operations.setting_store import EsSettingStore
+from bdops.components.es.operations.upgrade import EsUpgrader
 from bdops.components.es.settings import Settings
 from bdops.components.es.snapshots import placement, registration, restore
 from bdops.components.es.snapshots.indices import live_indices
@@ -55,10 +60,14 @@ from bdops.plugin.driver import (
     find_gate,
     pending,
 )
+from bdops.server_settings import changes
+from bdops.server_settings.rollout_actions import RolloutActions
 from bdops.snapshots.arguments import SnapshotArgs
 from bdops.snapshots.record import CREATE, RESTORE, SNAPSHOT_ACTIONS
 from bdops.transport.failover import Failover
 from bdops.transport.note_markers import NoteJobMarker
+from bdops.transport.ssh.pool import SshPool
+from bdops.upgrades.actions import UPGRADE_UNDO_NOTES, require_rollback, upgrade_actions
 
 POLLED_FIELDS = frozenset((*REQUIRED_FIELDS, "cluster_blocks", "shutdowns")) - {"expected", "servers"}
 DISKS_MAX_AGE_S = 15.0
@@ -78,6 +87,8 @@ UNDO_NOTES: Mapping[str, str] = {
     moves.SET_THRESHOLD: "The threshold of Elasticsearch's balancer is restored.",
     exclusion.DRAIN: "Drained nodes may get shards again. Elasticsearch decides which.",
     **dict.fromkeys(retention.ACTIONS, "Closed indices are opened again. Deleted ones come back only from a snapshot."),
+    **changes.UNDO_NOTES,
+    **UPGRADE_UNDO_NOTES,
 }
 
 
@@ -87,13 +98,15 @@ class EsDriver(BaseDriver):
     component = "es"
     undo_notes = UNDO_NOTES
 
-    def __init__(self, deployment: Deployment) -> None:
+    def __init__(self, deployment: Deployment, pool: SshPool | None = None) -> None:
         self._deployment = deployment
+        self._rollout = RolloutActions(SUPPORT, deployment, pool or SshPool(()))
         self._nodes = {i.name: Node(i) for i in deployment.instances}
         self._failover = Failover()
         settings: Settings = deployment.settings
         self.rules: RestartRules = settings.restart
         self._reports: dict[str, tuple[float, NodeReport]] = {}
+        self._versions: dict[str | None, str] = {}
         self._cache = StateCache()
         self._lock = threading.Lock()
 
@@ -106,7 +119,19 @@ class EsDriver(BaseDriver):
     def _read(self, readings: frozenset[str], timeout_s: float) -> EsState:
         deadline = time.monotonic() + timeout_s
         state = collect_through(self._nodes, self._deployment, readings, timeout_s=timeout_s, cache=self._cache)
-        return self._with_node_reports(state, deadline)
+        return self._with_versions(self._with_node_reports(state, deadline), deadline)
+
+    def _with_versions(self, state: EsState, deadline: float) -> EsState:
+        """Add the versions, which only version 8 has in its cluster state. Each process is queried once."""
+        members = state.members or ()
+        responding = {s.name: self._nodes[s.instance] for s in state.servers or () if s.error is None}
+        due = [m for m in members if not m.version and m.ephemeral_id not in self._versions and m.name in responding]
+        timeout_s = max(0.5, deadline - time.monotonic())
+        tasks = {m.ephemeral_id: partial(_version, responding[m.name], timeout_s) for m in due if m.ephemeral_id}
+        if tasks:
+            self._versions.update(read_all(tasks, timeout_s=timeout_s).values.items())
+        known = tuple(m if m.version else replace(m, version=self._versions.get(m.ephemeral_id)) for m in members)
+        return replace(state, members=known) if members else state
 
     def _with_node_reports(self, state: EsState, deadline: float) -> EsState:
         now = time.monotonic()
@@ -149,6 +174,9 @@ class EsDriver(BaseDriver):
     def targets(self, state: EsState, instances: Collection[str], verb: str) -> tuple[Target, ...]:
         return restart.targets(state, instances, verb)
 
+    def needed_next(self, instances: Collection[str]) -> str | None:
+        return restart.needed_next(self.poll(), instances)
+
     def consequences(self, state: EsState, instances: Collection[str], verb: str) -> tuple[str, ...]:
         return restart.consequences(state, instances, verb)
 
@@ -177,10 +205,23 @@ class EsDriver(BaseDriver):
             **_each(retention.ACTIONS, lambda name: self._retention().action(name)),
             **_each(registration.ACTIONS, partial(registration.action, self.entry)),
             **_each(SNAPSHOT_ACTIONS, lambda name: self._repository_of(step).action(step, name)),
+            changes.CHANGE_SETTINGS: lambda: changes.action(self.setting_store()),
+            **self._rollout.actions(),
+            **upgrade_actions(self.upgrader),
         }
 
     def effects(self) -> Mapping[str, Effect]:
-        return losses.effects(self.entry, self._restore_losses)
+        return {**losses.effects(self.entry, self._restore_losses), **self._rollout.effects()}
+
+    def setting_store(self) -> EsSettingStore:
+        return EsSettingStore(self, self._deployment)
+
+    def upgrader(self) -> EsUpgrader:
+        return EsUpgrader(self, self._deployment)
+
+    def require_undoable(self, state: EsState, steps: Sequence[Step]) -> None:
+        self._rollout.require_undoable(steps)
+        require_rollback(self.upgrader(), state, steps)
 
     def _restore_losses(self, query: LossQuery) -> Iterator[Loss]:
         return restore_losses(self._repository_of(query.step), query)
@@ -197,17 +238,18 @@ class EsDriver(BaseDriver):
             RESTORE: lambda: self._restore_obstacles(step_arguments(step, restore.InPlaceRestore), job),
             **dict.fromkeys(plan.ACTIONS, lambda: self._rerouter().obstacles(step)),
             **dict.fromkeys(retention.ACTIONS, lambda: self._retention().obstacles(step, job)),
+            changes.CHANGE_SETTINGS: lambda: changes.obstacles(self.setting_store(), step, job),
         }
         gate = find_gate(step, gates)
         return gate() if gate else ()
 
     def _move_obstacles(self, step: Step, job: Sequence[Step]) -> tuple[Reason, ...]:
         all_moves = {move for s in job if moves.MOVE in s.acts for move in step_arguments(s, moves.Batch).moves}
-        state, batch = self._fresh(), step_arguments(step, moves.Batch)
+        state, batch = self.poll(), step_arguments(step, moves.Batch)
         return moves.move_obstacles(state, batch.moves, all_moves, stays_from=batch.stays_from)
 
     def _restore_obstacles(self, wanted: InPlaceRestore, job: Sequence[Step]) -> tuple[Reason, ...]:
-        state, node = self._fresh(), self.entry()
+        state, node = self.poll(), self.entry()
         pending_indices, (serving, red) = restore.not_begun(node, wanted), restore.to_be_saved(node, wanted)
         on_disk = set(serving).difference(red, wanted.deleted_first)
         saving = (step_arguments(step, NewSnapshot) for step in job if CREATE in step.acts)
@@ -217,19 +259,20 @@ class EsDriver(BaseDriver):
             *placement.unsaved(serving, (name for new in saving for name in new.body["indices"].split(","))),
         )
 
-    def _fresh(self) -> EsState:
+    def poll(self) -> EsState:
+        """Read the state for an action or a safety check."""
         return self.read(timeout_s=collection_timeout(READ_S))
 
     def _drainer(self) -> exclusion.Drainer:
         recoveries = Recoveries(self.entry)
-        return exclusion.Drainer(self._fresh, self._with_sizes, self._set, recoveries.copied_bytes, recoveries.why)
+        return exclusion.Drainer(self.poll, self._with_sizes, self.set_setting, recoveries.copied_bytes, recoveries.why)
 
     def _mover(self) -> execute.Mover:
         copied_bytes = Recoveries(self.entry).copied_bytes
-        return execute.Mover(self._fresh, self._begin_moves, self._cancel_moves, self._set, copied_bytes)
+        return execute.Mover(self.poll, self._begin_moves, self._cancel_moves, self.set_setting, copied_bytes)
 
     def _rerouter(self) -> Rerouter:
-        return Rerouter(self._fresh, self.entry)
+        return Rerouter(self.poll, self.entry)
 
     def _retention(self) -> retention.IndexRetention:
         return retention.IndexRetention(
@@ -244,6 +287,7 @@ class EsDriver(BaseDriver):
             *exclusion.undo_targets(state, steps),
             *moves.undo_targets(state, steps),
             *retention.undo_targets(state, steps),
+            *changes.undo_targets(self.setting_store(), steps),
         )
 
     def outdated(self, state: EsState, steps: Sequence[Step]) -> Mapping[str, Sequence[str]]:
@@ -276,7 +320,7 @@ class EsDriver(BaseDriver):
         key = next((k for k in _keys() if context.override(CLUSTER, k)), None)
         existing = context.override(CLUSTER, key) if key else None
         # The ledger is read before the value. In the other order, the value could be another step's override.
-        settings = self._settings(context.timeout_s, avoid=instance)
+        settings = self.cluster_settings(context.timeout_s, avoid=instance)
         if key is None or existing is None:
             level = "transient" if ENABLE in settings["transient"] else "persistent"
             key = f"{level}/{ENABLE}"
@@ -289,7 +333,7 @@ class EsDriver(BaseDriver):
             context.say(f"{ENABLE} is {current} already ({level}), and is left unchanged")
             return
         context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
-        self._set(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
+        self.set_setting(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
 
     def _flush(self, step: Step, context: ActionContext) -> None:
         """Flush the node's indices, so that less is replayed after the start. A failure is only reported."""
@@ -326,7 +370,7 @@ class EsDriver(BaseDriver):
             if existing is None:
                 continue
             level = key.partition("/")[0]
-            current = self._settings(context.timeout_s)[level].get(ENABLE)
+            current = self.cluster_settings(context.timeout_s)[level].get(ENABLE)
             if current not in (existing.value, existing.previous):
                 context.say(
                     f"{key} is {current or 'not set'} now, because somebody else changed it. It is left unchanged"
@@ -352,11 +396,11 @@ class EsDriver(BaseDriver):
         if override.key == restore.CLOSED:
             return restore.reopen(self.entry(), (override.value or "").split(","))
         level, _, name = override.key.partition("/")
-        current = self._settings(CALL_S)[level].get(name)
+        current = self.cluster_settings(CALL_S)[level].get(name)
         if name == exclusion.EXCLUDE:
-            self._set(level, name, exclusion.restored(current, override), CALL_S)
+            self.set_setting(level, name, exclusion.restored(current, override), CALL_S)
         elif current != override.previous and current == override.value:
-            self._set(level, name, override.previous, CALL_S)
+            self.set_setting(level, name, override.previous, CALL_S)
         return None
 
     def clear(self, setting: StaleSetting) -> None:
@@ -376,9 +420,9 @@ class EsDriver(BaseDriver):
                     f"{name} is set in elasticsearch.yml", hint="Change the file, and restart the node."
                 )
             if name == ARCHIVED:  # A request is rejected if it leaves archived settings at either level.
-                self._put({"persistent": {name: None}, "transient": {name: None}}, CALL_S)
+                self.put_settings({"persistent": {name: None}, "transient": {name: None}}, CALL_S)
             else:
-                self._set(level, name, None, CALL_S)
+                self.set_setting(level, name, None, CALL_S)
 
     def close(self) -> None:
         for node in self._nodes.values():
@@ -386,19 +430,21 @@ class EsDriver(BaseDriver):
 
     # -- the cluster's settings ------------------------------------------------------------------------------
 
-    def _settings(self, timeout_s: float, *, avoid: str | None = None) -> Mapping[str, Mapping[str, Any]]:
+    def cluster_settings(self, timeout_s: float, *, avoid: str | None = None) -> Mapping[str, Mapping[str, Any]]:
         node = self.entry(avoid=avoid)
         response = node.get("_cluster/settings", {"flat_settings": "true"}, timeout_s=min(CALL_S, timeout_s))
         return {level: response.get(level, {}) for level in ("persistent", "transient")}
 
-    def _set(self, level: str, name: str, value: str | None, timeout_s: float, *, avoid: str | None = None) -> None:
+    def set_setting(
+        self, level: str, name: str, value: str | None, timeout_s: float, *, avoid: str | None = None
+    ) -> None:
         if not name.startswith(FILTERS):
-            self._put({level: {name: value}}, timeout_s, avoid=avoid)
+            self.put_settings({level: {name: value}}, timeout_s, avoid=avoid)
             return
-        for request in filter_changes.requests(self._settings(timeout_s, avoid=avoid), level, name, value):
-            self._put(request, timeout_s, avoid=avoid)
+        for request in filter_changes.requests(self.cluster_settings(timeout_s, avoid=avoid), level, name, value):
+            self.put_settings(request, timeout_s, avoid=avoid)
 
-    def _put(self, levels: Mapping[str, Any], timeout_s: float, *, avoid: str | None = None) -> None:
+    def put_settings(self, levels: Mapping[str, Any], timeout_s: float, *, avoid: str | None = None) -> None:
         timeout_s = min(CALL_S, timeout_s)
         try:
             self.entry(avoid=avoid).calls(timeout_s=timeout_s).cluster.put_settings(
@@ -408,6 +454,9 @@ class EsDriver(BaseDriver):
             if f"[{ARCHIVED[:-1]}" in e.message:
                 e.hint = "Remove the archived settings with `bdops doctor --fix`."
             raise
+
+    def node(self, instance: str) -> Node:
+        return self._nodes[instance]
 
     def entry(self, *, avoid: str | None = None) -> Node:
         """Return a node that responds and knows a master. Raises Unreachable.
@@ -435,6 +484,12 @@ class EsDriver(BaseDriver):
 
 def _each(names: Collection[str], make: Callable[[str], Action]) -> ActionTable:
     return {name: partial(make, name) for name in names}
+
+
+def _version(node: Node, timeout_s: float) -> str:
+    body = node.get("_nodes/_local/process", {"filter_path": "nodes.*.version"}, timeout_s=timeout_s)
+    (info,) = body["nodes"].values()
+    return str(info["version"])
 
 
 def _keys() -> tuple[str, str]:

@@ -17,8 +17,10 @@ from bdops.components.es.snapshots.primaries import current_documents, read_prim
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.plan import EMPTY
 from bdops.core.step_arguments import step_arguments
+from bdops.server_settings.changes import CHANGE_SETTINGS
 from bdops.snapshots.effects import SNAPSHOT_EFFECTS
 from bdops.snapshots.record import RESTORE
+from bdops.upgrades.actions import UPGRADE_EFFECTS
 
 Entry = Callable[[], Node]
 
@@ -37,6 +39,8 @@ _HARMLESS: Mapping[str, Effect] = {
     plan.CANCEL: NoLoss("it cancels only a recovery, whose source stays"),
     retention.CLOSE: NoLoss("a closed index keeps its data"),
     retention.OPEN: NoLoss("it makes a closed index searchable"),
+    CHANGE_SETTINGS: NoLoss("the plan records the previous values, except archived ones, which have no effect"),
+    **UPGRADE_EFFECTS,
 }
 
 

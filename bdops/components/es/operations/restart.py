@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
+from bdops.components.es.facts.mixed_versions import held_back, is_held_back
 from bdops.components.es.facts.nodes import (
     MASTER,
     SNAPSHOT_ROLES,
@@ -53,6 +54,15 @@ def targets(state: EsState, instances: Collection[str], verb: str) -> tuple[Targ
         if n.instance in wanted
     ]
     return tuple(sorted(result, key=lambda t: t.rank))
+
+
+def needed_next(state: EsState, instances: Collection[str]) -> str | None:
+    """Return the instance whose upgrade lets the most replicas be assigned, among those that the order allows next."""
+    takes = Counter(node for nodes in held_back(state).values() for node in nodes)
+    ordered = targets(state, instances, "restart") if takes else ()
+    allowed = {target.name for target in ordered if target.rank == ordered[0].rank}
+    counts = {n.instance: takes[n.name] for n in state.expected or () if n.instance in allowed and takes[n.name]}
+    return max(counts, key=counts.__getitem__, default=None)
 
 
 def _target(
@@ -204,7 +214,7 @@ def shards_back(state: EsState, instance: str, baseline: Mapping[str, Any]) -> P
     """Wait until the node's copies are back, and no more copies are unassigned than before.
 
     Copies that left with another node of the inventory do not count. Neither do copies that were accepted as
-    unassignable at planning time.
+    unassignable at planning time, or that wait for the upgrade of another node.
     """
     if state.shards is None:
         return pending(f"the routing table ({state.unread.get('shards', 'not read')})")
@@ -220,6 +230,7 @@ def shards_back(state: EsState, instance: str, baseline: Mapping[str, Any]) -> P
             f"{plural(len(left), 'copy', 'copies')} of the node's shards to be assigned: {_format_shards(left)}"
         )
     rest = [s for node, shards in lost.items() if node not in names or node == node_name for s in shards]
+    rest = [s for s in rest if not is_held_back(state, s)]
     allowed = int(baseline.get("unassigned", 0))
     if len(rest) > allowed:
         return pending(f"{len(rest)} shards to be assigned ({allowed} were unassigned before): {_format_shards(rest)}")

@@ -129,6 +129,10 @@ EXPECTED: dict[str, dict[str, tuple[str, set[str]]]] = {
         "ES_FOLLOWERS": ("warning", {"orders-copy"}),
         "ES_CERTIFICATES": ("critical", {"node1:certs/http.p12"}),
     },
+    "settings_drift": {
+        "ES_SETTINGS_DIFFER": ("warning", {"node3:thread_pool.write.queue_size"}),
+        "ES_RESTART_PENDING": ("warning", {"node1:http.max_content_length"}),
+    },
     "move_hangs": {"ES_RECOVERY_STALLED": ("warning", {"logs[2] to node3"})},
     "ransom_note": {"ES_INTRUDER": ("critical", {"read_me"})},
     "snapshot_running_long": {"ES_SNAPSHOT_RUNNING": ("warning", {"s3/n23"})},

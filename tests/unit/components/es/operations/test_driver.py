@@ -147,7 +147,7 @@ def beside(prefix: str) -> restore.RenamedRestore:
 WAITS = {"master_timeout": "8000ms", "timeout": "8000ms"}
 SETTINGS: dict[str, tuple[Callable[[EsDriver], object], list[Sent]]] = {
     "a setting is set": (
-        lambda a: a._set("transient", "a.b", "x", 5.0),
+        lambda a: a.set_setting("transient", "a.b", "x", 5.0),
         [("PUT", "/_cluster/settings", {"master_timeout": "4000ms", "timeout": "4000ms"}, {"transient": {"a.b": "x"}})],
     ),
     "a setting is removed": (
