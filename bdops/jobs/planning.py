@@ -38,6 +38,7 @@ from bdops.transport.services.actions import (
     process_to_data,
     read_all_processes,
     require_actions,
+    require_host,
     service_of,
 )
 from bdops.transport.services.stop_timeouts import stop_timeout
@@ -146,16 +147,6 @@ def _require_services(parts: Sequence[Part]) -> None:
     for part in (part for part in parts if part.verb):
         for instance in (i for i in part.instances if i.name in part.names and i.host.ssh.none):
             require_actions(instance, (part.verb,))
-            if any(other.component == "host" for other in parts):
-                raise _needs_ssh(instance)
-
-
-def _needs_ssh(instance: Instance) -> Refused:
-    return Refused(
-        f"no command can run on the host of {instance.name}, because it has `ssh: none`",
-        hint="Change the image or the files with the tool that owns them, then run a plain restart.",
-        code="COMMAND_NEEDS_SSH",
-    )
 
 
 def _require_commands_can_run(draft: _Draft) -> None:
@@ -163,8 +154,7 @@ def _require_commands_can_run(draft: _Draft) -> None:
         if step.instance is None or (command := command_of(step)) is None:
             continue
         instance = draft.instances[step.instance]
-        if instance.host.ssh.none:
-            raise _needs_ssh(instance)
+        require_host(instance)
         if command.start_upgraded and not service_of(instance).start_upgraded:
             raise Refused(
                 f"the service of {instance.name} has no `start_upgraded` in the inventory",

@@ -111,6 +111,17 @@ def require_actions(instance: Instance, actions: Collection[str]) -> None:
         )
 
 
+def require_host(instance: Instance) -> None:
+    """Raise as `service_of` does, and Refused (COMMAND_NEEDS_SSH) if no command can run on the instance's host."""
+    if instance.host.ssh.none:
+        service_of(instance)
+        raise Refused(
+            f"no command can run on the host of {instance.name}, because it has `ssh: none`",
+            hint="Change the image or the files with the tool that owns them, then run a plain restart.",
+            code="COMMAND_NEEDS_SSH",
+        )
+
+
 def objections(steps: Sequence[tuple[Instance, Sequence[str]]]) -> list[tuple[Reason, ...]]:
     """Return, for each instance with its actions, the rules for containers that they break. Raises StateUnknown."""
 

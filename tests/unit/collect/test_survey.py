@@ -37,3 +37,16 @@ def test_advice_needs_no_ssh_for_hosts_without_it(tmp_path: Path, ssh: str, by_p
     down = [result for result in results.results if result.code in DOWN]
     assert {result.code: "check.no_ssh" in result.causes for result in down} == dict.fromkeys(DOWN, by_provider)
     assert any(hint.command[:2] == ("bdops", "logs") for result in down for hint in result.advice) is not by_provider
+
+
+def test_advice_for_a_pod_keeps_only_the_commands_that_work(tmp_path: Path) -> None:
+    file = tmp_path / "inventory.yaml"
+    pods = "ssh: none\n    service: {manager: kubernetes, pod: '{component}-{process}', namespace: n, context: c}"
+    file.write_text(INVENTORY.format(ssh=pods))
+    (cluster,) = load_inventory(file, {name: settings(name) for name in ("kafka", "zk", "es", "hdfs")}).clusters
+    subjects = [Subject(component=component(d.component), target=d) for d in cluster.deployments]
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("PATH", str(tmp_path))
+        results = survey(subjects, timeout_s=5, now=datetime.now(UTC)).results
+    words = {word for result in results if result.code in DOWN for hint in result.advice for word in hint.command}
+    assert words & {"logs", "start", "ssh"} == {"logs"}

@@ -8,6 +8,7 @@ from contextlib import closing
 from dataclasses import replace
 from io import StringIO
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -24,6 +25,7 @@ from bdops.jobs.run import Context
 from bdops.jobs.state import replay
 from bdops.plugin.driver import Ticket
 from bdops.render.jobs import JobProgress
+from bdops.transport.services.kubernetes import BudgetRefuses
 from tests.support.job_simulation import (
     THREE,
     SimDriver,
@@ -382,3 +384,24 @@ def test_an_instance_is_emptied_again_after_a_pause_before_its_stop(tmp_path: Pa
             carry_out(world, plan, tmp_path / "j")
         _, journal = carry_out(world, plan, tmp_path / "j")
     assert [e["act"] for e in journal.events if e["event"] == "act_announced"] == [EMPTY, EMPTY, "stop"]
+
+
+@pytest.mark.parametrize("loses_a_server", [False, True])
+def test_the_gate_runs_again_when_a_disruption_budget_opens(loses_a_server: bool, tmp_path: Path) -> None:
+    world = World(THREE, setting="all")
+    refusals = [BudgetRefuses("not now")] * 2
+    with simulated_services(world), pytest.MonkeyPatch.context() as patch:
+        evict = steps.services.run_service_action
+
+        def evict_unless_refused(*args: Any, **options: Any) -> None:
+            if not refusals:
+                return evict(*args, **options)
+            if loses_a_server and len(refusals) == 1:
+                world.stop(THREE[1])
+            raise refusals.pop()
+
+        patch.setattr(steps.services, "run_service_action", evict_unless_refused)
+        outcome, _ = carry_out(world, plan_of(world), tmp_path / "j")
+    assert outcome is not None
+    assert outcome.exit_code is (ExitCode.PAUSED if loses_a_server else ExitCode.OK)
+    assert set(world.starts.values()) == {0 if loses_a_server else 1}

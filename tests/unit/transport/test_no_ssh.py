@@ -34,6 +34,7 @@ clusters:
     hosts: {k1: , k2: {ssh: {port: 22}}}
     components: {kafka: {hosts: "*", service: {unit: kafka}}}
 """
+POD = "manager: kubernetes, pod: k, namespace: n, context: c"
 
 
 def cluster_of(folder: Path, text: str) -> Cluster:
@@ -155,3 +156,23 @@ def test_a_job_without_a_place_for_its_lease_runs_with_alone(tmp_path: Path) -> 
     assert (refused.returncode, "--alone" in refused.stderr) == (3, True), refused.stderr
     done = run_bdops(*argv, "--alone", home=tmp_path)
     assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize(
+    ("service", "argv", "code"),
+    [
+        (POD, ["kafka", "stop", "k1"], "CANNOT_STOP"),
+        (POD, ["kafka", "start", "k1"], "CANNOT_STOP"),
+        (POD, ["host", "restart", "k1"], "CANNOT_STOP"),
+        (POD, ["host", "maintain", "k1", "true"], "COMMAND_NEEDS_SSH"),
+        ("manager: docker, container: k", ["host", "maintain", "k1", "true"], "COMMAND_NEEDS_SSH"),
+    ],
+)
+def test_what_a_container_cannot_do_is_refused_before_any_query(
+    tmp_path: Path, service: str, argv: list[str], code: str
+) -> None:
+    file = tmp_path / "inventory.yaml"
+    text = INVENTORY.replace("{k1: , k2: {ssh: {port: 22}}}", "{k1: {address: 127.0.0.1}}")
+    file.write_text(text.replace("unit: kafka", service))
+    done = run_bdops("--yes", "-o", "json", *argv, home=tmp_path, BDOPS_INVENTORY=str(file), PATH=str(tmp_path))
+    assert (done.returncode, done.json["errors"][0]["code"]) == (5, code), done.stdout

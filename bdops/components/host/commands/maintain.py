@@ -25,6 +25,7 @@ from bdops.jobs.launch import Site
 from bdops.jobs.maintenance import instances_on, maintenance, on_hosts
 from bdops.jobs.unfinished import unfinished_jobs
 from bdops.registry import READ_ONLY, component
+from bdops.transport.services.actions import require_host
 from bdops.transport.ssh.pool import MAX_CONNECTS
 
 T = TypeVar("T")
@@ -56,6 +57,8 @@ def maintain_hosts(session: Session, cluster: Cluster, hosts: Sequence[Host], re
     """Plan, confirm and run the maintenance, or resume the paused job of the same request."""
     require_no_secret((*request.argv, request.only_if or ""), limits.accepted)
     components = [deployment.component for deployment in deployments_on(cluster, hosts)]
+    for instance in (i for d in cluster.deployments for i in d.instances if i.host in hosts and request.touches_host):
+        require_host(instance)
     with open_site(session, cluster.name, components + (["host"] if request.touches_host else [])) as site:
         if _resume(session, site, request, limits):
             return
