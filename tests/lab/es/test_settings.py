@@ -90,12 +90,10 @@ def test_a_refused_change_changes_nothing(lab: Lab, bdops: Bdops, assignment: st
 
 
 @pytest.mark.thorough
-def test_a_read_only_block_is_set_and_undone(lab: Lab, bdops: Bdops) -> None:
-    accept = ("--accept-risk", "ES_SETTING_BLOCKS_WRITES")
-    done = bdops("es", "settings", "set", "cluster.blocks.read_only=true", *accept, "--yes")
+def test_a_read_only_block_is_removed(lab: Lab, bdops: Bdops) -> None:
+    put_settings(lab, persistent={"cluster.blocks.read_only": "true"})
+    done = bdops("es", "settings", "set", "cluster.blocks.read_only=default", "--yes")
     assert done.returncode == 0, done.stderr
-    assert cluster_settings(lab) == {"persistent": {"cluster.blocks.read_only": "true"}}
-    undo_newest(lab, bdops)
     assert cluster_settings(lab) == {}
 
 

@@ -219,3 +219,11 @@ def test_after_start_of_a_stopped_server_waits_for_the_job_that_starts_it(new_ho
         plan = plan_of(hosts.world, verb, mode="serial")
         run(hosts, replace(plan, waves=plan.waves[:1]), tmp_path / verb, deployments=deployments)
         assert (tmp_path / "log").read_text() == expected
+
+
+def test_the_server_that_the_driver_needs_goes_next(new_hosts, tmp_path, monkeypatch):
+    hosts = new_hosts()
+    monkeypatch.setattr(SimDriver, "leads", lambda self, state, instance: False)
+    monkeypatch.setattr(SimDriver, "needed_next", lambda self, instances: instances[-1] if hosts.ran else None)
+    assert run(hosts, planned(hosts.world), tmp_path / "j")[0].exit_code is ExitCode.OK
+    assert hosts.ran == ["install a", "install c", "install b"]

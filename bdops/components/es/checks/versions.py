@@ -9,12 +9,11 @@ from bdops.checks.model import Check, Finding, Limits, Severity, Verdict
 from bdops.components.es.checks.common import instances
 from bdops.components.es.facts.mixed_versions import major_version, too_old_indices
 from bdops.components.es.facts.nodes import node_versions, parse_version, version_key
+from bdops.components.es.facts.setting_keys import READ_ONLY
 from bdops.components.es.facts.stale_settings import archived_settings
 from bdops.components.es.state import EsState
 from bdops.core.indexes import group_by
 from bdops.core.units import format_list
-
-_READ_ONLY = ("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete")
 
 
 def check_versions(state: EsState, limits: Limits) -> Verdict | None:
@@ -58,7 +57,7 @@ def _diagnose_upgrade(
 
 
 def _diagnose_archived(state: EsState) -> Advice:
-    if state.settings and any(state.settings.value(name) == "true" for name in _READ_ONLY):
+    if state.settings and any(state.settings.value(name) == "true" for name in READ_ONLY):
         return Advice("es.versions.archived_and_read_only")
     return Advice("es.versions.archived_settings")
 

@@ -7,6 +7,8 @@ from bdops.components.es.facts.stale_settings import ARCHIVED
 TRANSIENT = "transient/"
 """The prefix of a transient key, as `bdops doctor` shows it. A key without the prefix is persistent."""
 
+READ_ONLY = ("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete")
+
 _TLS_OPTIONS = (
     *("cert*", "cipher_suites", "client_authentication", "key*", "supported_protocols", "trust*"),
     "verification_mode",

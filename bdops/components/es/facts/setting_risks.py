@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bdops.components.es.facts.nodes import holds_data, is_dedicated_frozen, node_roles
-from bdops.components.es.facts.setting_keys import TRANSIENT, flat_key, is_archived, split_key
+from bdops.components.es.facts.setting_keys import READ_ONLY, TRANSIENT, flat_key, is_archived, split_key
 from bdops.components.es.facts.shard_limit import MAX_SHARDS, open_copies, shard_limit
 from bdops.components.es.facts.stale_settings import ENABLE, FILTERS
 from bdops.components.es.facts.watermarks import enforced_watermarks
@@ -21,12 +21,11 @@ ALLOCATION = "ES_SETTING_ALLOCATION"
 RULES: Mapping[str, str] = {
     HIDDEN: "a transient value would hide the persistent one",
     ARCHIVED: "archived settings block all other changes, and must be removed together",
-    WRITES: "the new value would make the cluster reject writes, new indices or clients",
+    WRITES: "the cluster would reject writes, new indices or clients; acceptable unless it is a read-only block",
     ALLOCATION: "the change restricts allocation, or moves shards without the checks of `es drain`",
 }
 STATE_FIELDS = frozenset({"servers", "settings", "members", "indices"})
 
-BLOCKS = ("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete", "cluster.blocks.create_index")
 _DISK = "cluster.routing.allocation.disk."
 _BUILT_IN = {
     f"{_DISK}watermark.low": "85%",
@@ -82,7 +81,10 @@ def file_risks(state: EsState, values: Values) -> Iterator[Reason]:
 def _effects(state: EsState, after: ClusterSettings, names: list[str]) -> Iterator[Reason]:
     for name in names:
         value = (after.value(name) or "").strip().lower()
-        if harm := _rejects_requests(name, value):
+        if name in READ_ONLY and value == "true":
+            harm = "the block rejects all writes, and also the lease of the job that would undo it"
+            yield _refusal(WRITES, (name,), harm, acceptable=False)
+        elif harm := _rejects_requests(name, value):
             yield _refusal(WRITES, (name,), harm)
         elif name == ENABLE and value not in ("", "all"):
             yield _refusal(ALLOCATION, (name,), "shards of a failed node or a new index would stay unassigned")
@@ -96,8 +98,8 @@ def _effects(state: EsState, after: ClusterSettings, names: list[str]) -> Iterat
 
 
 def _rejects_requests(name: str, value: str) -> str | None:
-    if name in BLOCKS and value == "true":
-        return "the cluster would reject new indices" + ("" if name == BLOCKS[2] else ", writes and bdops' own jobs")
+    if name == "cluster.blocks.create_index" and value == "true":
+        return "OpenSearch would reject new indices"
     if name == "action.auto_create_index" and value not in ("", "true"):
         return "a write to an index that does not exist yet, such as tomorrow's, may fail"
     if value and any_of(_IP_FILTERS)(name):

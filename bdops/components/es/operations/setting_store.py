@@ -19,8 +19,8 @@ from bdops.components.es.collect.server_settings import (
     node_settings,
     running_settings,
 )
-from bdops.components.es.facts.setting_keys import FILTERED, flat_key, is_archived, split_key
-from bdops.components.es.facts.setting_risks import BLOCKS, dynamic_risks
+from bdops.components.es.facts.setting_keys import FILTERED, READ_ONLY, flat_key, is_archived, split_key
+from bdops.components.es.facts.setting_risks import dynamic_risks
 from bdops.components.es.facts.stale_settings import FILTERS
 from bdops.core.gate import Reason
 from bdops.core.model import Deployment
@@ -78,8 +78,8 @@ class EsSettingStore(SettingStore):
         The API has no dry run. `SettingsUpdater` checks the transient part of a request first, and applies nothing if
         any part fails. So the values are sent as transient, together with a persistent key that does not exist.
         """
-        trial = {name: _decode(value) for key, value in values.items() if (name := split_key(key)[1]) not in BLOCKS}
-        if not trial:
+        trial = {split_key(key)[1]: _decode(value) for key, value in values.items()}
+        if trial.keys() <= set(READ_ONLY):  # A read-only cluster rejects a request with any other key.
             return ""
         body = {"transient": trial, "persistent": {_NO_SUCH_KEY: "true"}}
         try:

@@ -40,7 +40,6 @@ def state_with(*, used: int = 10, **levels: dict[str, str]) -> EsState:
         (state_with(persistent={"archived.a": "1"}), {RATE: "50mb"}, [ARCHIVED]),
         (state_with(persistent={"archived.a": "1"}, transient={"archived.b": "1"}), {"archived.a": None}, [ARCHIVED]),
         (state_with(transient={"archived.b": "1"}), {"transient/archived.b": None}, []),
-        (state_with(), {"cluster.blocks.read_only": "true"}, [WRITES]),
         (state_with(persistent={"cluster.blocks.read_only": "true"}), {"cluster.blocks.read_only": None}, []),
         (state_with(), {"action.auto_create_index": "false"}, [WRITES]),
         (state_with(), {"xpack.security.http.filter.deny": "_all"}, [WRITES]),
@@ -67,6 +66,11 @@ def test_a_change_triggers_its_rules(state: EsState, values: dict[str, str | Non
     reasons = list(dynamic_risks(state, values, {}))
     assert [reason.rule for reason in reasons] == rules
     assert all(reason.acceptable is (reason.rule in (WRITES, ALLOCATION)) for reason in reasons)
+
+
+def test_a_read_only_block_cannot_be_accepted() -> None:
+    (reason,) = dynamic_risks(state_with(), {"cluster.blocks.read_only": "true"}, {})
+    assert (reason.rule, reason.acceptable) == (WRITES, False)
 
 
 def test_a_removed_value_falls_back_to_the_file() -> None:
