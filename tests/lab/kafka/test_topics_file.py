@@ -93,3 +93,19 @@ def test_only_what_is_named_is_deleted_and_not_while_it_is_read(lab: Lab, bdops:
     assert done.returncode == 0, done.stderr
     assert bdops("kafka", "topics", "export", "--topic", OLD).returncode == 2
     kafka_client.delete_group(lab, OLD)
+
+
+@pytest.mark.thorough
+def test_a_first_acl_that_shuts_others_out_must_be_accepted(bdops: Bdops, tmp_path: Path) -> None:
+    """This lab has `allow.everyone.if.no.acl.found`."""
+    acls = [{"principal": p, "allow": ["all"], "topic": NEW} for p in ("User:ANONYMOUS", "User:billing")]
+    (path := tmp_path / "acls.yaml").write_text(yaml.safe_dump({"acls": acls}))
+    apply = ("kafka", "topics", "apply", str(path), "--yes", "-o", "json")
+    refused = bdops(*apply)
+    assert (refused.returncode, refused.json["error"]["code"]) == (5, "KAFKA_ACL_DEFAULT")
+    done = bdops(*apply, "--accept-risk", "KAFKA_ACL_DEFAULT")
+    assert done.returncode == 0, done.stderr
+    diff = ("kafka", "topics", "diff", str(path), "--detailed-exitcode")
+    assert bdops(*diff).returncode == 0
+    assert bdops("jobs", "undo", done.json["data"]["job"], "--yes").returncode == 0
+    assert bdops(*diff).returncode == 6

@@ -113,7 +113,8 @@ def _operation(word: Any) -> str:
 
 def _parse_quota(entry: Mapping[str, Any]) -> Quotas:
     _require_known(entry, (*_ENTITY_TYPES, "limits"))
-    names = {kind: _text(entry, kind) for kind in _ENTITY_TYPES if kind in entry}
+    # The empty client ID can have a quota.
+    names = {kind: "" if entry[kind] == "" else _text(entry, kind) for kind in _ENTITY_TYPES if kind in entry}
     if not names:
         raise _Mistake(f"needs one of {', '.join(_ENTITY_TYPES)}", f"The name {DEFAULT_ENTITY} stands for all others.")
     if not isinstance(limits := entry.get("limits"), dict):
@@ -130,9 +131,9 @@ def _limit(key: str, value: Any) -> float | None:
         number = float(parse_rate(value) if has_unit else str(value))
     except ValueError:
         number = math.nan
-    if not 0 < number < math.inf:
+    if not 0 <= number < math.inf:
         hint = f"A byte rate may have a unit, as in 10MiB. `{DEFAULT}` removes the limit."
-        raise _Mistake(f"{key} must be a number above 0", hint)
+        raise _Mistake(f"{key} must be a positive number", hint)
     return number
 
 

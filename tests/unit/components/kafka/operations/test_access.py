@@ -80,7 +80,7 @@ def test_the_spellings_of_kafkas_tools_are_accepted() -> None:
         "\nacls: [read]",
         "quotas:\n- {limits: {request_percentage: 5}}",
         "quotas:\n- {user: a}",
-        "quotas:\n- {user: a, limits: {request_percentage: 0}}",
+        "quotas:\n- {user: a, limits: {request_percentage: -1}}",
         "quotas:\n- {user: a, limits: {request_percentage: true}}",
         "quotas:\n- {user: a, limits: {request_percentage: nan}}",
         "quotas:\n- {user: a, limits: {producer_byte_rate: fast}}",
