@@ -82,8 +82,8 @@ def _effects(state: EsState, after: ClusterSettings, names: list[str]) -> Iterat
     for name in names:
         value = (after.value(name) or "").strip().lower()
         if name in READ_ONLY and value == "true":
-            harm = "the block rejects all writes, and also the lease of the job that would undo it"
-            yield _refusal(WRITES, (name,), harm, acceptable=False)
+            why = "the block rejects all writes, and also the lease of the job that would undo it"
+            yield _refusal(WRITES, (name,), why, acceptable=False)
         elif harm := _rejects_requests(name, value):
             yield _refusal(WRITES, (name,), harm)
         elif name == ENABLE and value not in ("", "all"):
