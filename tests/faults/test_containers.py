@@ -4,21 +4,27 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
 import pytest
 
+from bdops.components.kafka.lab import client as kafka
+from bdops.components.kafka.lab.load import assignment
+from bdops.components.zk.lab import servers as zk
 from bdops.lab.lab import Lab
 from tests.conftest import Bdops
 from tests.support import job_control
 from tests.support.cli import ran
 from tests.support.container_tools import CRASH
 from tests.support.containers import Containers, in_containers, ssh_logins
+from tests.support.es.under_load import observed as observed_es
 
 pytestmark = pytest.mark.timeout(3 * 3600 if job_control.EVERY else 900)
 ZK, THOROUGH = pytest.mark.lab("zk"), pytest.mark.thorough
 ACT = {"docker": "restart", "commands": "restart", "kubernetes": "evict"}
+TOPIC = "observed"
 Setup = Callable[[str, str], tuple[Containers, Bdops]]
 
 
@@ -46,6 +52,22 @@ def kill(lab: Lab, home: Path, containers: Containers, when: str, event: int | s
     return ran(when, str(event), *argv, env=env, timeout_s=600, module="tests.support.killer").returncode
 
 
+@contextmanager
+def under_load(lab: Lab, component: str) -> Iterator[job_control.Observed]:
+    """Run clients, whose report lists lost writes and failed requests."""
+    with ExitStack() as stack:
+        if component == "kafka":
+            kafka.create_topic(lab, TOPIC, assignment(12))
+            stack.callback(kafka.delete_topics, lab, [TOPIC])
+            clients = job_control.observing("kafka", TOPIC, "2", ",".join(kafka.bootstrap(lab)), timeout_s=240)
+        elif component == "zk":
+            hosts = ",".join(f"{lab.host(host).address}:{zk.CLIENT_PORT}" for host in zk.HOSTS)
+            clients = job_control.observing("zk", hosts, timeout_s=90)
+        else:
+            clients = observed_es(lab)
+        yield stack.enter_context(clients)
+
+
 def records(lab: Lab) -> list[Path]:
     return list((lab.folder.parent.parent / "acts").glob("*"))
 
@@ -64,16 +86,19 @@ def test_a_rolling_restart_that_is_killed_twice_restarts_each_server_once(
 ) -> None:
     containers, managed = setup(component, manager)
     starts = job_control.spawns(lab, component)
-    with job_control.running(lab, home, component, "restart", "--yes", **containers.env) as (process, _):
-        # The first kill comes while a server is stopping, and the second when the next command has returned.
-        while not any(containers.acts().values()):
-            assert process.poll() is None, process.communicate()
-            time.sleep(0.02)
-    assert kill(lab, home, containers, "before", "act_ended", "jobs", "resume") == -9
-    done = managed("jobs", "resume")
+    with under_load(lab, component) as report:
+        with job_control.running(lab, home, component, "restart", "--yes", **containers.env) as (process, _):
+            # The first kill comes while a server is stopping, and the second when the next command has returned.
+            while not any(containers.acts().values()):
+                assert process.poll() is None, process.communicate()
+                time.sleep(0.02)
+        assert kill(lab, home, containers, "before", "act_ended", "jobs", "resume") == -9
+        done = managed("jobs", "resume")
     assert done.returncode == 0, done.stderr
     assert containers.acts() == {host: [ACT[manager]] for host in containers.servers}
     assert set(job_control.restarts(lab, component, starts).values()) == {1}
+    assert report["violations"] == []
+    assert report["samples"] > 20
     assert not job_control.newest_state(lab).active_overrides
     assert not records(lab)
 
@@ -116,9 +141,9 @@ def test_an_eviction_waits_for_the_disruption_budget(
 
 @ZK
 @THOROUGH
-@pytest.mark.parametrize(("manager", "acts"), [("kubernetes", ["evict"]), ("docker", ["restart"])])
+@pytest.mark.parametrize("manager", ["kubernetes", "docker"])
 def test_a_server_that_does_not_start_pauses_the_job_with_its_log(
-    manager: str, acts: list[str], lab: Lab, home: Path, setup: Setup
+    manager: str, lab: Lab, home: Path, setup: Setup
 ) -> None:
     containers, managed = setup("zk", manager)
     server = containers.servers["node1"]
@@ -133,7 +158,7 @@ def test_a_server_that_does_not_start_pauses_the_job_with_its_log(
     (server.directory / "broken").unlink()
     server.start()
     assert managed("jobs", "resume").returncode == 0
-    assert containers.acts()["node1"] == acts
+    assert containers.acts()["node1"] == [ACT[manager]]
 
 
 @ZK
