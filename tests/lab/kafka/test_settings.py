@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
+from bdops.components.kafka.client import alter
+from bdops.components.kafka.client.configs import BROKER
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.lab import load as kafka_load
 from bdops.components.kafka.lab import servers as kafka
@@ -35,19 +37,24 @@ def levels(lab: Lab) -> Levels:
         return {"": brokers.any(lambda c, d: broker_configs(c, None, d), deadline)["configs"], **own}
 
 
+def send(lab: Lab, broker: str, values: Mapping[str, str | None]) -> None:
+    with opened_brokers(lab.deployment("kafka"), 30) as brokers:
+        alter.set_configs(brokers.connections[int(broker or 1)], BROKER, broker, values, time.monotonic() + 30)
+
+
 @pytest.fixture
 def put(lab: Lab, eventually) -> Iterator[Callable[[str, str, str], None]]:
     """Sets a dynamic value as another client would. Afterwards, every level is restored."""
     before = levels(lab)
 
     def set_value(broker: str, key: str, value: str) -> None:
-        kafka_client.set_configs(lab, "broker", broker, {key: value})
+        send(lab, broker, {key: value})
         eventually(lambda: levels(lab)[broker].get(key) == value, 30)
 
     yield set_value
     for broker, values in levels(lab).items():
         if changed := {key: before[broker].get(key) for key in values if values[key] != before[broker].get(key)}:
-            kafka_client.set_configs(lab, "broker", broker, changed)
+            send(lab, broker, changed)
     eventually(lambda: levels(lab) == before, 30)
 
 
@@ -199,7 +206,7 @@ def test_an_exported_file_does_not_differ_until_it_is_edited(lab: Lab, bdops: Bd
 
 
 @pytest.mark.thorough  # two jobs each; BDOPS_EVERY_EVENT=1 tries every journal line
-@pytest.mark.parametrize(("when", "event"), job_control.moments(15, 4))
+@pytest.mark.parametrize(("when", "event"), job_control.moments(16, 4))
 def test_an_undo_after_a_kill_restores_every_level(
     lab: Lab, bdops: Bdops, put, home: Path, tmp_path: Path, when: str, event: int
 ) -> None:

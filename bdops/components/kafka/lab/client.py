@@ -105,7 +105,7 @@ def delete_topics(lab: Lab, names: Iterable[str]) -> None:
 
 
 def set_configs(lab: Lab, kind: str, name: str, configs: Mapping[str, str | None]) -> None:
-    """Set dynamic configs of a "topic" or "broker". None deletes a config, and the name "" means all brokers."""
+    """Set dynamic configs of a "topic" or "broker". None deletes a config."""
     from kafka.admin import AlterConfigOp, ConfigResource, ConfigResourceType
 
     changes = {

@@ -18,6 +18,7 @@ from bdops.components.kafka.client.configs import BROKER
 from bdops.components.kafka.collect.certificates import handshake
 from bdops.components.kafka.collect.collector import connect_instance
 from bdops.components.kafka.facts.configs import UNSET, Configs, Listener, listeners
+from bdops.components.kafka.operations.settings.steps import pool_size
 from bdops.components.kafka.operations.settings.store import TIMEOUT_S, connection_to, describe_brokers, new_deadline
 from bdops.components.kafka.snapshots.collect import opened_brokers
 from bdops.core.model import Deployment, Instance
@@ -30,7 +31,7 @@ from bdops.plugin.driver import ActionContext
 
 RELOAD_TLS = "reload-tls"
 HANDSHAKE_S = 5.0
-RELOAD_S = 15.0
+RELOAD_S = 30.0
 PAUSE_S = 0.3
 _KEYSTORE = "ssl.keystore.location"
 
@@ -48,6 +49,7 @@ class Reload:
     paths: Mapping[str, str]
     temporary: tuple[str, ...]
     serials: Mapping[str, str | None]
+    network_threads: int = 3
 
 
 def keystore_paths(configs: Configs) -> dict[Listener, str]:
@@ -94,6 +96,7 @@ def _target(instance: Instance, broker: int, configs: Configs, rank: int) -> Tar
         paths=values,
         temporary=tuple(key for key in values if configs.get(key, UNSET).own is None),
         serials={name: certificate.serial for name, certificate in shown.items()},
+        network_threads=pool_size(configs.get("num.network.threads", UNSET).value) or 1,
     )
     note = "; ".join(f"{x.name} from {path}, now {_describe(shown.get(x.name))}" for x, path in paths.items())
     return Target(name=instance.name, acts=(RELOAD_TLS,), rank=rank, role="broker", note=note, args=as_json(reload))
@@ -131,9 +134,9 @@ def reload(deployment: Deployment, step: Step, context: ActionContext) -> None:
         finally:
             if work.temporary:
                 alter.set_configs(connection, BROKER, str(work.broker), dict.fromkeys(work.temporary), new_deadline())
-    if not _has_new_serial(work, shown):
+    if shown is None:
         raise FailedCleanly(
-            "the broker still presents the same certificates",
+            "the broker does not present a new certificate",
             where=instance.name,
             hint="Check that its keystore file was replaced. If so, the broker's log says why it rejected the file.",
             code="TLS_NOT_RELOADED",
@@ -151,15 +154,25 @@ def _has_new_serial(work: Reload, shown: Mapping[str, ListenerCertificate]) -> b
     return any(shown[name].serial != work.serials[name] for name in names)
 
 
-def _await_new_serial(instance: Instance, work: Reload, context: ActionContext) -> dict[str, ListenerCertificate]:
+def _await_new_serial(
+    instance: Instance, work: Reload, context: ActionContext
+) -> dict[str, ListenerCertificate] | None:
+    """Return the certificates once a new one is presented steadily, or None at the deadline.
+
+    Each network thread loads the keystore for itself, and the threads take new connections in turn.
+    """
     reachable = [listener for listener in work.listeners if listener.name in work.serials]
     deadline = time.monotonic() + request_timeout(RELOAD_S)
-    while not _has_new_serial(work, _certificates(instance, reachable)) and time.monotonic() < deadline:
+    earlier, repeats = None, 0
+    while repeats or time.monotonic() < deadline:
         context.waiting("a new serial number")
         context.wait(PAUSE_S)
-    # The listeners reload one after another.
-    context.wait(PAUSE_S)
-    return _certificates(instance, reachable)
+        shown = _certificates(instance, reachable)
+        repeats = repeats + 1 if shown == earlier and _has_new_serial(work, shown) else 0
+        if repeats >= work.network_threads:
+            return shown
+        earlier = shown
+    return None
 
 
 def _require_usable(instance: Instance, work: Reload, shown: Mapping[str, ListenerCertificate]) -> None:

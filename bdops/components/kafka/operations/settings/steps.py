@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bdops.components.kafka.facts.configs import UNSET, Configs, resolve, with_values
+from bdops.components.kafka.operations.topics.file import format_value
 from bdops.core.units import format_list
 from bdops.errors import Refused
 from bdops.server_settings.store import CLUSTER, Change
@@ -55,8 +56,9 @@ def pool_size(value: str | None) -> int | None:
     return int(value) or None if value and value.isascii() and value.isdecimal() and len(value) < 10 else None
 
 
-def split_into_steps(nodes: Nodes, changes: Iterable[Change]) -> Iterator[Change]:
+def split_into_steps(nodes: Nodes, changes: Sequence[Change]) -> Iterator[Change]:
     """Yield the changes, each after the intermediate sizes that its thread pools need. Raises Refused."""
+    final = predict(nodes, changes)
     for change in changes:
         previous = dict(change.previous)
         for _ in range(MAX_STEPS):
@@ -69,8 +71,9 @@ def split_into_steps(nodes: Nodes, changes: Iterable[Change]) -> Iterator[Change
             nodes, previous = predict(nodes, [step]), {**previous, **sizes}
         else:
             raise _too_far(sizes)
-        nodes = predict(nodes, [change])
-        yield replace(change, previous=previous, note="; ".join(_notes(nodes, change)))
+        last = replace(change, previous=previous)
+        yield replace(last, note="; ".join(_notes(nodes, last, final)))
+        nodes = predict(nodes, [last])
 
 
 def _next_size(nodes: Nodes, change: Change, key: str) -> str | None:
@@ -106,15 +109,23 @@ def _too_far(keys: Iterable[str]) -> Refused:
     )
 
 
-def _notes(after: Nodes, change: Change) -> Iterator[str]:
-    """Describe where a change has no effect, what applies after a removal, and what a restart may revert."""
+def _notes(before: Nodes, change: Change, final: Nodes) -> Iterator[str]:
+    """Describe the values behind `default`, where a change has no effect, and what a restart may revert."""
+    after = predict(before, [change])
     for key, value in change.values.items():
         names = affected(after, change.scope, key)
-        if change.scope == CLUSTER and (others := [name for name in after if name not in names]):
+        if names and None in (value, change.previous[key]):
+            old, new = (_describe_values(nodes, names, key) for nodes in (before, after))
+            subject = key if len(change.values) > 1 else "the effective value"
+            yield f"{subject} stays {old}" if old == new else f"{subject} goes from {old} to {new}"
+        others = [name for name, configs in final.items() if configs.get(key, UNSET).own is not None]
+        if change.scope == CLUSTER and others:
             yield f"an own value of {key} stays in effect on {format_list(others, 3)}"
-        if value is None and (values := {resolve(after[name], key) or "unset" for name in names}):
-            yield f"{key} is then {format_list(sorted(values), 3)}"
-        size = pool_size(value) if key in THREAD_POOLS else None
+        size = pool_size(value) if key in THREAD_POOLS and change.scope in (CLUSTER, *others) else None
         entries = (after[name][key] for name in names)
         if size and any(not _is_one_step(pool_size(e.static or e.default) or size, size) for e in entries):
             yield f"put {key} into server.properties too: a restarted broker may reject so large a step (KAFKA-20890)"
+
+
+def _describe_values(nodes: Nodes, names: Iterable[str], key: str) -> str:
+    return " or ".join(sorted({format_value(key, resolve(nodes[name], key) or "unset") for name in names}))
