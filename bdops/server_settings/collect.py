@@ -143,7 +143,7 @@ def _find_all(
 def _own_file(support: SettingsSupport, instance: Instance, found: Collected, running: Running) -> SettingsFile:
     if instance.name in found.values:
         return settings_file(support, instance, found.values[instance.name], running)
-    error = found.unread.get(instance.name, "the inventory has no SSH access to its host")
+    error = found.unread.get(instance.name, "the inventory has no SSH access to its files")
     return SettingsFile(name=instance.name, problem="not_found", error=error)
 
 

@@ -78,8 +78,10 @@ class FoundFile:
 
 
 def has_ssh(instance: Instance) -> bool:
-    """Return whether the inventory says that the instance's host can be reached over SSH."""
-    return not instance.host.ssh.none and (instance.service is not None or instance.host.ssh != Ssh())
+    """Return whether the inventory says that the instance's files can be reached over SSH."""
+    if instance.host.ssh.none:
+        return False
+    return not instance.service.runs_here if instance.service else instance.host.ssh != Ssh()
 
 
 def find_files(pool: SshPool, instance: Instance, location: FileLocation, *, timeout_s: float) -> list[FoundFile]:

@@ -28,7 +28,7 @@ from bdops.server_settings.file_commands import FileChange, file_change, inspect
 from bdops.server_settings.files import choose_file, find_files
 from bdops.server_settings.keys import any_of, is_secret
 from bdops.server_settings.rollout_actions import CHECK_FILE, VERIFY_SETTINGS, RolloutArgs, unapplied, used_values
-from bdops.transport.services.actions import service_of
+from bdops.transport.services.actions import require_host, service_of
 from bdops.transport.ssh.pool import SshPool, queue_time_s
 
 _MANAGED = re.compile(r"\b(ansible|puppet|chef|salt(?:stack)?|ambari|cloudera manager)(?![a-z])", re.IGNORECASE)
@@ -53,7 +53,9 @@ def plan_rollout(
     """Return the changes of the servers that do not have the values yet. Raises Refused, and changes nothing."""
     instances = [i for i in rollout.instances if used_values(support, i, rollout.changes)]
     for instance in instances:
-        service_of(instance)
+        require_host(instance)
+        if service_of(instance).runs_here:
+            raise refusal(_unreadable("SETTINGS_FILE_UNUSABLE", {instance.name: "its file belongs to a container"}))
     if not instances:
         raise refusal([_reason("SETTING_UNKNOWN", list(rollout.changes), "none of the selected servers uses this")])
     rollout = replace(rollout, instances=instances)

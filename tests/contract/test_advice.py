@@ -9,7 +9,7 @@ from string import Formatter
 import pytest
 
 import bdops
-from bdops.checks.advice import Advice, read_catalog
+from bdops.checks.advice import SHARED_PREFIXES, Advice, read_catalog
 
 SOURCE = Path(bdops.__file__).parent
 COMPONENTS = sorted(path.parents[1].name for path in SOURCE.glob("components/*/data/advice.yaml"))
@@ -33,7 +33,7 @@ class Anything(int):
 def trees(prefix):
     if prefix == "check":
         texts = (path.read_text() for path in SOURCE.rglob("*.py"))
-        return [ast.parse(text) for text in texts if '"check.' in text or '"backup.' in text]
+        return [ast.parse(text) for text in texts if any(f'"{shared}.' in text for shared in SHARED_PREFIXES)]
     return [ast.parse(path.read_text()) for path in (SOURCE / "components" / prefix).rglob("*.py")]
 
 

@@ -47,6 +47,7 @@ def test_the_checks_pass_without_an_identity(secured: Secured) -> None:
     checks = secured.run("zk", "check", "-o", "json", code=None, inventory=nobody).json["data"]["checks"]
     # Latency depends on this machine's disk.
     assert {c["code"] for c in checks if c["severity"] != "ok"} <= {"ZK_LATENCY"}
+    assert "ZK_CERTIFICATES" in {c["code"] for c in checks}
     assert secured.run("zk", "status", "-o", "json", inventory=nobody).json["status"] == "ok"
 
 
