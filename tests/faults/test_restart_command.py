@@ -29,7 +29,7 @@ def test_a_killed_restart_runs_its_command_once_and_is_undone_in_reverse(lab, bd
     assert resumed.returncode == 0, resumed.stderr
     hosts = [line.removeprefix("run ") for line in logged(log)]
     assert sorted(hosts) == ["node1", "node2", "node3"]
-    undone = bdops("jobs", "undo", job_control.job_folders(lab)[-1].name, "--yes")
+    undone = bdops("jobs", "undo", job_control.job_folders(lab)[0].name, "--yes")
     assert undone.returncode == 0, undone.stderr
     assert sorted(logged(log)[3:]) == [f"undo {host}" for host in sorted(hosts)]
     assert logged(log)[3] == f"undo {hosts[-1]}"
@@ -44,16 +44,16 @@ def test_a_server_that_does_not_start_is_rolled_back_with_the_cause_of_that_star
         "--undo",
         f"mv {config}.old {config}",
     )
-    ran = bdops("zk", "restart", "node1", *commands, "--yes", "-o", "json")
-    assert (ran.returncode, ran.json["error"]["code"]) == (7, "NOT_BACK"), ran.stderr
-    assert "soon" in ran.json["error"]["message"]
+    ran = bdops("zk", "restart", "node1", *commands, "--yes")
+    assert (ran.returncode, job_control.newest_state(lab).code) == (7, "NOT_BACK"), ran.stderr
+    assert "soon" in job_control.newest_state(lab).why
     assert config.read_text() == before
     assert bdops("zk", "can-stop", "node2").returncode == 0
 
 
 def test_a_server_that_dies_in_the_soak_pauses_the_job(lab, bdops, home, eventually):
     known = set(job_control.job_folders(lab))
-    process = job_control.started(lab, home, "zk", "restart", "--soak", "8s", "--yes", "-o", "json")
+    process = job_control.started(lab, home, "zk", "restart", "--soak", "8s", "--yes")
     eventually(lambda: set(job_control.job_folders(lab)) - known and job_control.steps_done(lab), 60)
     canary = job_control.newest_plan(lab).steps[0].instance.rpartition("/")[2]
     bdops("lab", "kill", f"zk/{canary}", "--name", lab.name)
@@ -73,7 +73,7 @@ def test_the_abort_of_a_killed_job_calls_after_start(lab, bdops, home, tmp_path)
     }
     path.write_text(yaml.safe_dump(inventory))
     job_control.killed(lab, home, "before", "act_announced", "-i", str(path), "zk", "restart", "node1", "--yes")
-    assert bdops("-i", str(path), "jobs", "abort", job_control.job_folders(lab)[-1].name, "--yes").returncode == 0
+    assert bdops("-i", str(path), "jobs", "abort", job_control.job_folders(lab)[0].name, "--yes").returncode == 0
     assert logged(log) == [f"{name} {lab.name}/zk/node1" for name in ("before_stop", "after_start")]
 
 
