@@ -5,12 +5,14 @@ from __future__ import annotations
 import socket
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
+from bdops.checks.planned_work import PlannedWork
 from bdops.components.es.operations.driver import EsDriver
 from bdops.components.kafka.lab import client as kafka_client
 from bdops.components.kafka.operations.driver import KafkaDriver
@@ -72,6 +74,17 @@ def test_two_operators_without_ssh_do_not_work_at_the_same_time(
         assert new_marker().holder() is None
         second.take()
         second.drop()
+
+
+def test_a_marker_shows_the_current_work_of_its_job(new_marker: Callable[[], JobMarker]) -> None:
+    ours, until = new_marker(), datetime(2027, 1, 1, tzinfo=UTC)
+    work = PlannedWork(job=ANN.job, by=ANN.by, until=until, cluster="test", instances=frozenset({"test/kafka/node1"}))
+    try:
+        for owner in (ANN, replace(ANN, work=(work,)), ANN):
+            assert ours.post(owner, must=True) is None
+            assert new_marker().holder() == owner
+    finally:
+        ours.clear()
 
 
 @pytest.mark.thorough

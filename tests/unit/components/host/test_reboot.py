@@ -4,22 +4,23 @@ from __future__ import annotations
 
 import shutil
 from dataclasses import replace
+from itertools import count
 
 import pytest
 
 from bdops.components.host.operations import reboot
 from bdops.components.host.operations.driver import HostDriver
+from bdops.components.host.operations.only_if import is_due
 from bdops.components.host.operations.risks import NOT_REBOOTED
 from bdops.core.command_risks import requests_reboot, require_no_secret
 from bdops.core.loss import SECRET_IN_PLAN
 from bdops.core.model import Cluster
-from bdops.errors import ExitCode, Refused
+from bdops.errors import ExitCode, Refused, StateUnknown
 from bdops.jobs.executor import Limits, execute
-from bdops.jobs.journal import Journal
 from bdops.jobs.planning import Options, Part, make_plan
 from bdops.jobs.run import Context
 from bdops.transport.ssh.pool import SshPool
-from tests.support.job_simulation import World, run_of
+from tests.support.job_simulation import Killed, MortalJournal, World, run_of
 from tests.support.sshd import own_address, running_sshd
 
 
@@ -42,21 +43,89 @@ def maintain(tmp_path, eventually, monkeypatch):
     path = f"SetEnv PATH={tmp_path}/bin:/usr/bin:/bin"
     with running_sshd(tmp_path, own_address(62), eventually, path) as host, SshPool() as pool:
         host = replace(host, work_dir=str(tmp_path / "work"))
+        stand_in = script(tmp_path / "stand-in", f"echo reboot >>{tmp_path}/runs; {boot(tmp_path)}")
+        host = replace(host, reboot_command=(stand_in,))
         driver = HostDriver(Cluster(name="sim", hosts=(host,), deployments=()), pool)
         plans = []
 
-        def run(*argv, accepted=()):
-            target = driver.command("node1", argv)
+        def run(*argv, accepted=(), then_reboot=False, dies_at=None):
+            target = driver.command("node1", argv, then_reboot=then_reboot)
             part = Part(component="host", driver=driver, instances=(), names=(), targets=lambda *_: [target])
             plans.append(make_plan("host maintain node1", "sim", [part], pool, Options()).plan)
-            journal = Journal(tmp_path / "journal.jsonl")
-            job = run_of(World([]), replace(plans[0], accepted=accepted), journal)
+            world = World([])
+            journal = MortalJournal(tmp_path / "journal.jsonl", world, dies_at)
+            job = run_of(world, replace(plans[0], accepted=accepted), journal)
             try:
                 return execute(replace(job, drivers={"host": driver}), Limits(), {})
+            except Killed:
+                return None
             finally:
                 journal.close()
 
+        run.pool, run.host = pool, host
         yield run
+
+
+def boot(folder):
+    """Return the shell commands of a reboot that also clears the work directory."""
+    return f"cat /proc/sys/kernel/random/uuid >{folder}/new; mv {folder}/new {folder}/boot_id; rm -rf {folder}/work"
+
+
+@pytest.mark.thorough
+@pytest.mark.timeout(600)
+@pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
+def test_killed_at_each_journal_line_the_command_and_the_reboot_run_once(maintain, tmp_path):
+    command = script(tmp_path / "patch", f"echo patch >>{tmp_path}/runs")
+    for moment in count(2):
+        for name in ("runs", "journal.jsonl"):
+            (tmp_path / name).unlink(missing_ok=True)
+        if maintain(command, then_reboot=True, dies_at=moment):
+            break
+        assert maintain(command, then_reboot=True).exit_code is ExitCode.OK
+        assert (tmp_path / "runs").read_text().split() == ["patch", "reboot"], moment
+    assert moment > 20
+    assert not (tmp_path / "work").exists()
+
+
+def test_a_command_that_reboots_by_itself_is_not_followed_by_a_second_reboot(maintain, tmp_path):
+    command = script(tmp_path / "patch", f"echo patch >>{tmp_path}/runs; {boot(tmp_path)}")
+    assert maintain(command, then_reboot=True).exit_code is ExitCode.OK
+    assert (tmp_path / "runs").read_text().split() == ["patch"]
+
+
+def test_a_failed_reboot_pauses_the_job_and_a_resume_repeats_only_the_reboot(maintain, tmp_path):
+    command, working = script(tmp_path / "patch", f"echo patch >>{tmp_path}/runs"), (tmp_path / "stand-in").read_text()
+    script(tmp_path / "stand-in", "echo Access denied; exit 1")
+    outcome = maintain(command, then_reboot=True)
+    assert (outcome.exit_code, outcome.error.code) == (ExitCode.PAUSED, "COMMAND_FAILED")
+    (tmp_path / "stand-in").write_text(working)
+    assert maintain(command, then_reboot=True).exit_code is ExitCode.OK
+    assert (tmp_path / "runs").read_text().split() == ["patch", "reboot"]
+
+
+def test_a_reboot_before_the_hosts_turn_does_not_count(maintain, tmp_path):
+    assert maintain(then_reboot=True, dies_at=2) is None
+    (tmp_path / "boot_id").write_text("after a crash\n")
+    assert maintain(then_reboot=True).exit_code is ExitCode.OK
+    assert (tmp_path / "runs").read_text().split() == ["reboot"]
+
+
+def test_a_reboot_that_cannot_work_is_refused_in_the_plan(maintain):
+    for command, boot_id, code in (
+        ((), "first", "HOST_IS_LOCAL"),
+        (("/no/such/command",), "first", "CANNOT_REBOOT"),
+        (("true",), "", "CANNOT_REBOOT"),
+    ):
+        with pytest.raises(Refused) as refusal:
+            reboot.reboot_command(maintain.pool, replace(maintain.host, reboot_command=command), boot_id)
+        assert refusal.value.code == code
+
+
+def test_only_a_silent_exit_1_skips_a_host(maintain):
+    assert [is_due(maintain.pool, maintain.host, test) for test in ("true", "test -e /no/such/file")] == [True, False]
+    for test in ("no-such-command", "test (", "echo 'a password is required' >&2; exit 1"):
+        with pytest.raises(StateUnknown):
+            is_due(maintain.pool, maintain.host, test)
 
 
 def test_the_job_goes_on_only_after_a_late_reboot(maintain, tmp_path):
