@@ -129,30 +129,30 @@ def _run_actions(run: Run, step: Step) -> None:
 
 def _run_action(run: Run, step: Step, index: int) -> None:
     action = step.acts[index]
-    already = _is_done(run, step, action)
+    already = is_done(run, step, action)
     if already:
         settle(run, step, action)
     else:
         _prepare(run, step, index)
         is_retry = action in run.state.step(step.id).attempts
-        _perform(run, step, action, restart=is_retry and _is_undone(run, step, action))
+        perform(run, step, action, restart=is_retry and is_undone(run, step, action))
     # A new process shows that the action ran, but not that the server is healthy.
     if not already or action in SERVICE_ACTIONS:
-        _wait_until_done(run, step, action, run.drivers[step.component].rules)
+        wait_until_done(run, step, action, run.drivers[step.component].rules)
     run.note("verified", step=step.id, act=action, already=already)
-    _conclude(run, step, action)
+    conclude(run, step, action)
 
 
 def _prepare(run: Run, step: Step, index: int) -> None:
     """Pass the safety checks for an action that stops a server, or that comes before its stop."""
     action = step.acts[index]
     if index <= step.last_gated and action != EMPTY:
-        _pass_gate_and_files(run, step, action)
+        pass_gate_and_files(run, step, action)
         if _call_before_stop(run, step):
             pass_gate(run, step, action, run.drivers[step.component].rules)
     if action in TAKES_DOWN:
         if step.stop_takes_s:
-            _require_stop_timeout(run, step)
+            require_stop_timeout(run, step)
         _repeat_undone_actions(run, step, step.acts[:index])
 
 
@@ -161,18 +161,18 @@ def _restart_with_command(run: Run, step: Step, command: RestartCommand) -> None
     rules = run.drivers[step.component].rules
     if RUN not in run.state.step(step.id).verified:
         settle(run, step, "stop")
-        if not commands.has_begun(run, step) and not _is_done(run, step, "stop"):
+        if not commands.has_begun(run, step) and not is_done(run, step, "stop"):
             if not _is_down_in_rollback(run, step):
                 _prepare(run, step, step.acts.index("restart"))
-            _perform(run, step, "stop", restart=False)
-            _wait_until_done(run, step, "stop", rules)
+            perform(run, step, "stop", restart=False)
+            wait_until_done(run, step, "stop", rules)
         commands.run_command(run, step, command)
     commands.forget(run, step)
     settle(run, step, "start")
     # A package's scripts may have started the server.
-    if not _is_done(run, step, "start"):
-        _perform(run, step, "start", restart=False)
-    _wait_until_done(run, step, "restart", rules)
+    if not is_done(run, step, "start"):
+        perform(run, step, "start", restart=False)
+    wait_until_done(run, step, "restart", rules)
     run.note("verified", step=step.id, act="restart", already=False)
 
 
@@ -219,7 +219,7 @@ def _is_down_in_rollback(run: Run, step: Step) -> bool:
     if not run.state.step(step.id).rollback:
         return False
     driver = run.drivers[step.component]
-    return _is_done(run, step, "stop") or step.instance in driver.down(run.feeds[step.component].read())
+    return is_done(run, step, "stop") or step.instance in driver.down(run.feeds[step.component].read())
 
 
 def _call_before_stop(run: Run, step: Step) -> bool:
@@ -269,23 +269,23 @@ def _needs_new_drain(run: Run, step: Step, action: str) -> bool:
     if action != EMPTY or "stop" not in step.acts:
         return False
     settle(run, step, "stop")
-    return not _is_done(run, step, "stop")
+    return not is_done(run, step, "stop")
 
 
-def _is_undone(run: Run, step: Step, action: str) -> bool:
+def is_undone(run: Run, step: Step, action: str) -> bool:
     undone = None if action in ENGINE_ACTIONS else run.drivers[step.component].action(step, action).undone
     return undone is not None and undone(step)
 
 
 def _repeat_undone_actions(run: Run, step: Step, actions: Sequence[str]) -> None:
     """Repeat actions whose effect was lost. No gate follows, since the server could restart during its wait."""
-    for action in (action for action in actions if _is_undone(run, step, action)):
+    for action in (action for action in actions if is_undone(run, step, action)):
         run.note("said", step=step.id, text=f"{step.name} is accepting work again, so its {action} is repeated")
-        _perform(run, step, action, restart=True)
+        perform(run, step, action, restart=True)
         run.note("verified", step=step.id, act=action, already=False)
 
 
-def _require_stop_timeout(run: Run, step: Step) -> None:
+def require_stop_timeout(run: Run, step: Step) -> None:
     """Raise GateRefused if the stop timeout is too short. The planner's check may be days old."""
     assert step.instance is not None
     answer = check_stop_timeout(step, stop_timeout(run.pool, run.instances[step.instance]), run.plan.accepted)
@@ -293,7 +293,7 @@ def _require_stop_timeout(run: Run, step: Step) -> None:
         raise GateRefused(step, answer, 0)
 
 
-def _pass_gate_and_files(run: Run, step: Step, action: str) -> None:
+def pass_gate_and_files(run: Run, step: Step, action: str) -> None:
     """Pass the gate, then check the server's files, which may have been broken since planning."""
     driver = run.drivers[step.component]
     state = pass_gate(run, step, action, driver.rules)
@@ -378,7 +378,7 @@ def settle(run: Run, step: Step, action: str) -> None:
     if action in SERVICE_ACTIONS and action in run.state.step(step.id).attempts and step.instance:
         timeout_s = _action_timeout_s(run, step, action)
         services.settle_service_action(
-            run.pool, run.instances[step.instance], _action_id(run, step, action), timeout_s=timeout_s
+            run.pool, run.instances[step.instance], detached_id(run, step, action), timeout_s=timeout_s
         )
 
 
@@ -386,17 +386,17 @@ def _action_timeout_s(run: Run, step: Step, action: str) -> float:
     return run.drivers[step.component].rules.act_timeout_s + (step.stop_takes_s if action in TAKES_DOWN else 0)
 
 
-def _action_id(run: Run, step: Step, action: str) -> str:
+def detached_id(run: Run, step: Step, action: str) -> str:
     return f"{run.job_id}.{step.id}.{action}"
 
 
-def _perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
+def perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
     """Journal an action, then perform it. A service action that is still on the host is adopted by its ID."""
     driver = run.drivers[step.component]
     _require_confirmed_losses(run, step, action)
     attempt = run.announce(step, action, anew=restart)
     timeout_s = _action_timeout_s(run, step, action)
-    action_id = _action_id(run, step, action)
+    action_id = detached_id(run, step, action)
     if action in SERVICE_ACTIONS:
         assert step.instance is not None
         if action != "stop":
@@ -423,7 +423,7 @@ def _run_service_action(run: Run, step: Step, action: str, timeout_s: float) -> 
                 run.pool,
                 run.instances[step.instance],
                 services.START_UPGRADED if action == "start" and is_upgraded else action,
-                _action_id(run, step, action),
+                detached_id(run, step, action),
                 timeout_s=timeout_s,
                 say=lambda text: run.waiting(step, text),
                 planned=run.plan.processes.get(step.instance),
@@ -439,12 +439,12 @@ def _run_service_action(run: Run, step: Step, action: str, timeout_s: float) -> 
         run.lease.check()
 
 
-def _conclude(run: Run, step: Step, action: str) -> None:
+def conclude(run: Run, step: Step, action: str) -> None:
     if action in SERVICE_ACTIONS and step.instance:
-        services.conclude_service_action(run.instances[step.instance], _action_id(run, step, action))
+        services.conclude_service_action(run.instances[step.instance], detached_id(run, step, action))
 
 
-def _is_done(run: Run, step: Step, action: str) -> bool:
+def is_done(run: Run, step: Step, action: str) -> bool:
     """Return whether an action can be skipped. For a service action, only the process counts."""
     if action in SERVICE_ACTIONS:
         return _process_progress(run, step, action)[0].done
@@ -504,7 +504,7 @@ def _process_progress(run: Run, step: Step, action: str) -> tuple[Progress, Iden
     return DONE, current.process
 
 
-def _wait_until_done(run: Run, step: Step, action: str, rules: RestartRules) -> None:
+def wait_until_done(run: Run, step: Step, action: str, rules: RestartRules) -> None:
     """Poll until an action has taken effect.
 
     Raises OperationFailed (NOT_BACK) at the deadline, and Disturbed if another instance goes down.
@@ -600,6 +600,6 @@ def _verification_failure(run: Run, step: Step, action: str, progress: Progress,
         code="NOT_BACK",
     )
     error.cause = cause
-    _conclude(run, step, action)
+    conclude(run, step, action)
     run.note("log_fetched", step=step.id, lines=list(log[-SHOWN_LOG_LINES:]))
     return error
