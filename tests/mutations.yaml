@@ -273,7 +273,7 @@ Plans and their waves:
 - file: bdops/jobs/steps.py
   function: run_step
   change: a resume repeats a finished restart
-  old: already = _is_done(run, step, action)
+  old: already = is_done(run, step, action)
   new: already = False
   test: tests/unit/jobs/test_engine.py::test_a_job_killed_repeatedly_still_finishes
 - file: bdops/jobs/steps.py
@@ -295,18 +295,24 @@ Plans and their waves:
   new: 'if not already:'
   test: tests/unit/jobs/test_engine.py::test_killed_at_any_event_a_resume_comes_to_the_same_end[names0]
 - file: bdops/jobs/steps.py
+  function: _restart_with_command
+  change: a resume stops the server again after its command
+  old: 'if RUN not in run.state.step(step.id).verified:'
+  new: 'if True:'
+  test: tests/unit/jobs/test_restart_command.py::test_after_a_kill_at_any_event_the_command_has_run_once_on_each_host
+- file: bdops/jobs/gating.py
   function: pass_gate
   change: an unknown verdict opens the gate
   old: 'if answer.verdict is Permission.OK:'
   new: 'if answer.verdict in (Permission.OK, Permission.UNKNOWN):'
   test: tests/unit/jobs/test_engine.py::test_an_unknown_gate_refuses
-- file: bdops/jobs/steps.py
+- file: bdops/jobs/gating.py
   function: evaluate_step
   change: the others of the wave are not counted
   old: evaluate(facts, own | others, run
   new: evaluate(facts, own, run
   test: tests/unit/jobs/test_engine.py::test_the_gate_counts_the_others_that_are_going_down
-- file: bdops/jobs/steps.py
+- file: bdops/jobs/gating.py
   function: require_undisturbed
   change: a server that went down unexpectedly is overlooked
   old: |2
@@ -314,15 +320,15 @@ Plans and their waves:
   new: |2
         if False:
   test: tests/unit/jobs/test_engine.py::test_an_unexpected_outage_pauses_the_job_before_the_next_stop
-- file: bdops/jobs/steps.py
-  function: _perform
+- file: bdops/jobs/run.py
+  function: Run.announce
   change: an action is not in the journal before it is done
   old: |2
-        run.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if restart else {}))
+            self.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if anew else {}))
   new: ''
   test: tests/unit/jobs/test_ledger.py::test_the_action_and_the_previous_value_are_journaled_before_the_change
-- file: bdops/jobs/steps.py
-  function: _wait_until_done
+- file: bdops/jobs/verification.py
+  function: wait_until_done
   change: a server is verified after one good poll
   old: rules.stable_reads if step.instance and not prepares else 1
   new: '1'
@@ -490,14 +496,14 @@ One job at a time for each cluster:
   old: '[ "$end" -gt "$now" ]'
   new: '[ "$end" -lt "$now" ]'
   test: tests/unit/jobs/test_lease.py::test_one_job_at_a_time_has_a_cluster
-- file: bdops/jobs/steps.py
-  function: _perform
+- file: bdops/jobs/run.py
+  function: Run.announce
   change: an action without the lease
   old: |2
-        run.lease.check()
-        run.control.check()
+            self.lease.check()
+            self.control.check()
   new: |2
-        run.control.check()
+            self.control.check()
   test: tests/unit/jobs/test_engine.py::test_nothing_is_changed_without_the_lease
 - file: bdops/jobs/run.py
   function: Context.record_override

@@ -17,13 +17,13 @@ from bdops.errors import BdopsError, ExitCode, Refused, UsageError
 from bdops.jobs import forecast
 from bdops.jobs.countdown import Countdown
 from bdops.jobs.executor import Limits, Outcome
+from bdops.jobs.gating import GateRefused
 from bdops.jobs.journal import Event
 from bdops.jobs.launch import Listener, Site, earlier_measurements, expiring_tickets, process_identity, run_job
 from bdops.jobs.lease import require_free
 from bdops.jobs.planning import Options, Part, Planned, make_plan
 from bdops.jobs.soak import with_check_baseline
 from bdops.jobs.state import JobState
-from bdops.jobs.steps import GateRefused
 from bdops.jobs.store import Job, JobStore
 from bdops.jobs.unfinished import close_replaced, replaced_by, unfinished_jobs
 from bdops.render.jobs import JobProgress

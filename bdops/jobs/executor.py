@@ -17,10 +17,12 @@ from bdops.core.units import format_duration, plural
 from bdops.core.waves import Candidate, plan_waves
 from bdops.errors import BdopsError, ExitCode, FailedCleanly, OperationFailed, StillRunning
 from bdops.jobs import forecast
+from bdops.jobs.actions import abandon
 from bdops.jobs.control import Deadline, ExitRequested, Paused
+from bdops.jobs.gating import GateRefused, LossRefused
 from bdops.jobs.independent import Streak, first_failure
 from bdops.jobs.run import Run
-from bdops.jobs.steps import GateRefused, LossRefused, abandon, run_step
+from bdops.jobs.steps import run_step
 from bdops.plugin.driver import Override
 
 RESTORE_TIMEOUT_S = 30.0

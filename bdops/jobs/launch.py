@@ -18,6 +18,7 @@ from bdops.core.timeouts import collection_timeout
 from bdops.core.units import format_duration
 from bdops.errors import BdopsError, ExitCode, OperationFailed, Refused, StateUnknown, Unreachable
 from bdops.jobs import commands, forecast
+from bdops.jobs.actions import abandon, settle
 from bdops.jobs.control import ChildControl, Control
 from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.hooks import HOOK
@@ -26,7 +27,6 @@ from bdops.jobs.lease import InheritedLease, Lease, NoLease, format_owner
 from bdops.jobs.planning import READ_TIMEOUT_S, stale_differences
 from bdops.jobs.run import Run
 from bdops.jobs.state import JobState, replay
-from bdops.jobs.steps import abandon, settle
 from bdops.jobs.store import Job, JobStore
 from bdops.plugin.driver import Driver
 from bdops.plugin.job_marker import JobMarker, LeaseOwner

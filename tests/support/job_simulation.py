@@ -21,7 +21,6 @@ from bdops.core.loss import Effect, NoLoss
 from bdops.core.model import Deployment, Host, Instance, Service, Ssh
 from bdops.core.plan import EMPTY, Plan, Step, Target, steps_in_waves
 from bdops.core.quorum import Quorum
-from bdops.jobs import steps
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, Outcome, execute
 from bdops.jobs.journal import Event, Journal
@@ -42,6 +41,7 @@ from bdops.plugin.driver import (
     pending,
 )
 from bdops.transport.processes import ProcessIdentity, ServiceProcess
+from bdops.transport.services import actions as services
 from bdops.transport.services.actions import process_to_data
 from bdops.transport.services.managers import ServiceStatus
 
@@ -260,11 +260,11 @@ def simulated_services(world: World) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         # Only processes die here, not the machine, so fsync is unnecessary and slow.
         patch.setattr(os, "fsync", lambda file: None)
-        patch.setattr(steps.services, "run_service_action", action)
-        patch.setattr(steps.services, "read_process", process)
-        patch.setattr(steps.services, "still_runs", lambda pool, instance, p: world.processes[instance.name] == p.pid)
-        patch.setattr(steps.services, "settle_service_action", lambda *a, **k: None)
-        patch.setattr(steps.services, "log_tail", lambda *a: ("last words",))
+        patch.setattr(services, "run_service_action", action)
+        patch.setattr(services, "read_process", process)
+        patch.setattr(services, "still_runs", lambda pool, instance, p: world.processes[instance.name] == p.pid)
+        patch.setattr(services, "settle_service_action", lambda *a, **k: None)
+        patch.setattr(services, "log_tail", lambda *a: ("last words",))
         yield
 
 

@@ -13,7 +13,7 @@ import pytest
 from bdops.core.loss import NoLoss
 from bdops.core.plan import STOP_TAKES_S, Step
 from bdops.errors import ExitCode, Unreachable
-from bdops.jobs import steps
+from bdops.jobs import gating
 from bdops.jobs.control import Control
 from bdops.jobs.drain import DRAIN_DEADLINE, STOP_TIMEOUT, RemainingWork, wait_until_drained
 from bdops.jobs.executor import Limits, Outcome, execute
@@ -144,7 +144,7 @@ def test_a_drain_reverted_by_a_pause_gets_its_full_timeout_again(tmp_path: Path)
 def test_no_sigterm_is_sent_where_the_manager_would_kill_too_early(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, seconds: float | None, accepted: tuple[str, ...], stops: bool
 ) -> None:
-    monkeypatch.setattr(steps, "stop_timeout", lambda pool, instance: StopTimeout(seconds, "TimeoutStopSec"))
+    monkeypatch.setattr(gating, "stop_timeout", lambda pool, instance: StopTimeout(seconds, "TimeoutStopSec"))
     job = Job(tmp_path, **{STOP_TAKES_S: 600})  # type: ignore[arg-type]
     outcome = job.run(counting_down(0), *accepted)
     assert job.is_stopped is stops
@@ -153,7 +153,7 @@ def test_no_sigterm_is_sent_where_the_manager_would_kill_too_early(
 
 def test_the_gate_runs_again_after_a_slow_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def passes(fresh_s: int) -> int:
-        monkeypatch.setattr(steps, "FRESH_FOR_S", fresh_s)
+        monkeypatch.setattr(gating, "FRESH_FOR_S", fresh_s)
         (folder := tmp_path / str(fresh_s)).mkdir()
         job = Job(folder)
         job.run(counting_down(0))

@@ -15,7 +15,8 @@ import pytest
 from bdops.core.gate import GateFacts, GateResult, Obstacle, Permission, Reason, gate_result
 from bdops.core.plan import EMPTY, Plan
 from bdops.errors import ExitCode, NotAuthorised, Unreachable
-from bdops.jobs import executor, steps
+from bdops.jobs import executor, gating, verification
+from bdops.jobs.actions import abandon
 from bdops.jobs.control import Control
 from bdops.jobs.executor import Limits, execute
 from bdops.jobs.feed import Feed
@@ -23,8 +24,9 @@ from bdops.jobs.journal import Journal
 from bdops.jobs.lease import LeaseLost
 from bdops.jobs.run import Context
 from bdops.jobs.state import replay
-from bdops.plugin.driver import Ticket
+from bdops.plugin.driver import RestartRules, Ticket
 from bdops.render.jobs import JobProgress
+from bdops.transport.services import actions as services
 from bdops.transport.services.kubernetes import BudgetRefuses
 from tests.support.job_simulation import (
     THREE,
@@ -97,9 +99,9 @@ def test_the_gate_counts_the_others_that_are_going_down(tmp_path: Path) -> None:
     with closing(Journal(tmp_path / "j")) as journal:
         run = run_of(world, plan, journal)
         run.in_flight = {second.id: second}
-        assert steps.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.OK
+        assert gating.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.OK
         world.more_needed = 1
-        assert steps.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.REFUSE
+        assert gating.evaluate_step(run, first, run.feeds["sim"].read()).verdict is Permission.REFUSE
 
 
 def test_an_unknown_gate_refuses(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -125,11 +127,11 @@ def test_one_failed_poll_does_not_end_a_wait(tmp_path: Path, monkeypatch: pytest
         reasons = [Reason(rule="SIM_SILENT", verdict=verdicts.pop(), objects=("b",), harm="silent")] if verdicts else []
         return gate_result(THREE[:1], reasons, ())
 
-    monkeypatch.setattr(steps, "evaluate_step", answer_for)
-    monkeypatch.setattr(steps, "UNKNOWN_FOR_S", 0.05)
+    monkeypatch.setattr(gating, "evaluate_step", answer_for)
+    monkeypatch.setattr(gating, "UNKNOWN_FOR_S", 0.05)
     with closing(Journal(tmp_path / "j")) as journal:
         rules = replace(SimDriver.rules, gate_timeout_s=60)
-        steps.pass_gate(run_of(world, plan, journal), plan.steps[0], "restart", rules)
+        gating.pass_gate(run_of(world, plan, journal), plan.steps[0], "restart", rules)
     assert (verdicts, journal.events[-1]["event"]) == ([], "gate_passed")
 
 
@@ -210,7 +212,7 @@ def test_an_aborted_step_is_canceled_and_its_note_is_journaled(tmp_path: Path) -
     world = World(THREE, setting="primaries")
     plan = plan_of(world)
     with closing(Journal(tmp_path / "j")) as journal:
-        steps.abandon(run_of(world, plan, journal), plan.steps[0])
+        abandon(run_of(world, plan, journal), plan.steps[0])
         assert [(e["event"], e["text"]) for e in journal.events] == [("said", "it is primaries")]
 
 
@@ -265,7 +267,7 @@ def test_a_state_read_with_an_expired_ticket_is_not_shared() -> None:
 
 
 def test_a_process_that_exits_at_once_is_reported_early(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(steps, "ENDED_FOR_S", 0.3)
+    monkeypatch.setattr(verification, "ENDED_FOR_S", 0.3)
     world = World(THREE, setting="all", end_at_once={"sim/sim/a"})
     began = time.monotonic()
     with simulated_services(world):
@@ -276,7 +278,7 @@ def test_a_process_that_exits_at_once_is_reported_early(tmp_path: Path, monkeypa
     assert "which has exited" in outcome.error.message
     assert world.setting == "all"
     assert not [e for e in journal.events if e["event"] == "step_started" and e["instance"] != "sim/sim/a"]
-    assert time.monotonic() - began < steps.RestartRules().verify_timeout_s / 10
+    assert time.monotonic() - began < RestartRules().verify_timeout_s / 10
 
 
 def test_a_gate_that_refuses_before_anything_was_changed_closes_the_job(tmp_path: Path) -> None:
@@ -365,7 +367,7 @@ def test_an_instance_whose_stop_failed_is_emptied_again_before_the_next_try(tmp_
     plan = emptying_and_stop(world)
     with simulated_services(world):
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(steps.services, "run_service_action", unreachable)
+            patch.setattr(services, "run_service_action", unreachable)
             carry_out(world, plan, tmp_path / "j")
         assert world.setting == "all"
         _, journal = carry_out(world, plan, tmp_path / "j")
@@ -380,7 +382,7 @@ def test_an_instance_is_emptied_again_after_a_pause_before_its_stop(tmp_path: Pa
     with simulated_services(world):
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(Context, "record_override", lambda *args, **more: None)
-            patch.setattr(steps, "pass_gate", unreachable)
+            patch.setattr(gating, "pass_gate", unreachable)
             carry_out(world, plan, tmp_path / "j")
         _, journal = carry_out(world, plan, tmp_path / "j")
     assert [e["act"] for e in journal.events if e["event"] == "act_announced"] == [EMPTY, EMPTY, "stop"]
@@ -391,7 +393,7 @@ def test_the_gate_runs_again_when_a_disruption_budget_opens(loses_a_server: bool
     world = World(THREE, setting="all")
     refusals = [BudgetRefuses("not now")] * 2
     with simulated_services(world), pytest.MonkeyPatch.context() as patch:
-        evict = steps.services.run_service_action
+        evict = services.run_service_action
 
         def evict_unless_refused(*args: Any, **options: Any) -> None:
             if not refusals:
@@ -400,7 +402,7 @@ def test_the_gate_runs_again_when_a_disruption_budget_opens(loses_a_server: bool
                 world.stop(THREE[1])
             raise refusals.pop()
 
-        patch.setattr(steps.services, "run_service_action", evict_unless_refused)
+        patch.setattr(services, "run_service_action", evict_unless_refused)
         outcome, _ = carry_out(world, plan_of(world), tmp_path / "j")
     assert outcome is not None
     assert outcome.exit_code is (ExitCode.PAUSED if loses_a_server else ExitCode.OK)

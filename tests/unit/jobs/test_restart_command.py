@@ -56,7 +56,7 @@ class Hosts:
 
 @pytest.fixture
 def new_hosts(monkeypatch):
-    monkeypatch.setattr("bdops.jobs.steps.ENDED_FOR_S", 0)
+    monkeypatch.setattr("bdops.jobs.verification.ENDED_FOR_S", 0)
 
     def create(**faults):
         hosts = Hosts(World(THREE, setting="all"), **faults)

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bdops.jobs import steps
+from bdops.jobs import verification
 from bdops.jobs.start_failure import cause_of_failure, lines_since
+from bdops.transport.services import actions as services
 from tests.support.job_simulation import World, carry_out, plan_of, simulated_services
 
 OLD = ["10:00 ERROR disk was full", "java.io.IOException: No space left", "\tat a.B.c(B.java:1)", "10:01 INFO ok"]
@@ -45,10 +46,10 @@ def test_the_cause_is_never_a_stack_frame(log, cause):
 
 def test_a_failed_restart_quotes_no_error_from_before_it(tmp_path, monkeypatch):
     world = World(["sim/sim/a", "sim/sim/b", "sim/sim/c"], end_at_once={"sim/sim/a"})
-    monkeypatch.setattr(steps, "ENDED_FOR_S", 0)
+    monkeypatch.setattr(verification, "ENDED_FOR_S", 0)
     with simulated_services(world), monkeypatch.context() as patch:
         patch.setattr(
-            steps.services, "log_tail", lambda *_: OLD if world.processes["sim/sim/a"] else [*OLD, "ERROR Bad config"]
+            services, "log_tail", lambda *_: OLD if world.processes["sim/sim/a"] else [*OLD, "ERROR Bad config"]
         )
         outcome, _ = carry_out(world, plan_of(world), tmp_path / "journal")
     assert outcome.error.hint.endswith("ERROR Bad config")
