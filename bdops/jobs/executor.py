@@ -204,7 +204,7 @@ def _run_each_wave(
                 waves.insert(1, waves.pop(0))
             continue
         # The starts of a batch may depend on each other, so it is never narrowed. Its gates wait instead.
-        now, rest = (wave, []) if wave[0].batch else _narrow(run, wave[:allowed])
+        now, rest = (wave, []) if wave[0].batch else _narrow(run, wave[: allowed or None])
         unit = forecast.first_unit([now, *waves])
         is_limited = not _is_inside_batch(run, now[0])
         run.control.window = window if is_limited else None
