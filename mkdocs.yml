@@ -16,12 +16,15 @@ validation: {omitted_files: warn, absolute_links: warn, unrecognized_links: warn
 nav:
   - index.md
   - Get started: [install.md, quickstart.md, concepts.md, lab.md]
-  - Your clusters: [inventory.md, security.md, hosts.md]
+  - Your clusters: [inventory.md, security.md, hosts.md, containers.md]
   - Guides:
       - diagnose.md
       - under-replicated.md
       - rebalance.md
       - rolling-restart.md
+      - settings.md
+      - upgrades.md
+      - patching-hosts.md
       - backup.md
       - monitoring.md
       - recipes.md
@@ -29,7 +32,7 @@ nav:
       - troubleshooting.md
   - Changes: [safety.md, jobs.md, reports.md]
   - Snapshots: [snapshots.md, snapshots-reference.md]
-  - Systems: [kafka.md, hdfs.md, es.md, zk.md, yarn.md, hive.md, flink.md, trino.md, doris.md]
+  - Systems: [kafka.md, kafka-acls.md, hdfs.md, es.md, zk.md, yarn.md, hive.md, flink.md, trino.md, doris.md]
   - Reference:
       - Commands:
           - commands.md

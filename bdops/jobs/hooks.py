@@ -7,13 +7,12 @@ the job pauses or is aborted.
 from __future__ import annotations
 
 import re
-import subprocess
 from collections.abc import Sequence
 
 from bdops.core.model import Instance
 from bdops.core.redaction import redact_config
-from bdops.core.units import format_duration
-from bdops.errors import OperationFailed
+from bdops.errors import OperationFailed, StateUnknown
+from bdops.transport.local_commands import run_here
 
 HOOK = "hooks"
 """The key of a hook's ledger entry. Its object is the instance."""
@@ -48,19 +47,7 @@ def run_hook(name: str, argv: Sequence[str], instance: Instance, job: str, *, ti
 
 def _run(argv: Sequence[str], timeout_s: float) -> str | None:
     try:
-        # In a session of its own, the hook survives the Ctrl-C that asks the job to pause.
-        result = subprocess.run(
-            argv,
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            errors="replace",
-            timeout=timeout_s,
-            start_new_session=True,
-        )
-    except subprocess.TimeoutExpired:
-        return f"did not finish within {format_duration(timeout_s)}"
-    except (OSError, ValueError) as e:
-        return f"cannot be run: {getattr(e, 'strerror', None) or e}: {argv[0]}"
-    lines = redact_config(result.stdout).strip().splitlines()
-    return f"exits {result.returncode}: {lines[-1] if lines else 'no output'}" if result.returncode else None
+        result = run_here(argv, timeout_s=timeout_s, merged=True)
+    except StateUnknown as e:
+        return f"failed: {e.message}"
+    return f"exits {result.exit_status}: {redact_config(result.complaint)}" if result.exit_status else None
