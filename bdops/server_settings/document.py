@@ -45,7 +45,7 @@ def _text(value: Any) -> str:
 def read_document(file: Path, store: SettingStore, servers: Mapping[str, str]) -> Levels:
     """Read a settings file. `servers` has the instance names by host. Raises ConfigError with every problem."""
     problems: list[ConfigError] = []
-    data = None
+    data: Any = None
     try:
         data = parse_yaml(read_text(file, "the settings file"), str(file), problems)
     except ConfigError as e:
