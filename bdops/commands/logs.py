@@ -44,8 +44,8 @@ def logs(
 ) -> None:
     """Show or follow server logs.
 
-    Reads the server's log file over SSH, or else the service manager's log. With several servers, each line starts with
-    the server's name. Secrets are redacted.
+    Reads the server's log file over SSH, or else the service manager's or container's log. With several servers, each
+    line starts with the server's name. Secrets are redacted.
 
     Example: bdops logs kafka/node4 -f
     """

@@ -96,7 +96,8 @@ def _require_login(instance: Instance) -> None:
         raise Unreachable(
             "the inventory disables SSH for its host (`ssh: none`), so bdops cannot read its log",
             where=instance.name,
-            hint=f"Pipe the log in instead: kubectl logs POD | bdops {quote(instance.component)} log",
+            hint=f"Give it a `service` (`bdops docs containers`), or pipe the log in: kubectl logs POD | bdops "
+            f"{quote(instance.component)} log",
             code=NONE,
         )
 

@@ -17,7 +17,6 @@ from bdops.core.gate import Reason
 from bdops.core.model import Host, Instance, LogFiles, Service
 from bdops.errors import BdopsError, ConfigError, OperationFailed, Refused, StateUnknown, Unreachable
 from bdops.transport.detached import DetachedState, forget_detached, start_detached, wait_detached
-from bdops.transport.local_commands import RecordedCommand
 from bdops.transport.processes import (
     Identity,
     ProcessIdentity,
@@ -243,7 +242,8 @@ def run_service_action(
     local service also raises as its `perform` does.
     """
     if local := local_service(instance):
-        local.perform(action, action_id, (planned and planned.get("token")) or None, timeout_s=timeout_s, say=say)
+        require_actions(instance, (action,))
+        local.perform(action, action_id, planned.get("token") if planned else None, timeout_s=timeout_s, say=say)
         return
     service = service_of(instance)
     builders = {"restart": restart_argv, "stop": stop_argv, "start": start_argv, START_UPGRADED: start_upgraded_argv}
@@ -258,16 +258,16 @@ def run_service_action(
 
 def settle_service_action(pool: SshPool, instance: Instance, action_id: str, *, timeout_s: float) -> None:
     """Wait for an action to finish, and remove its directory on the host. Raises OperationFailed (ACT_TIMEOUT)."""
-    if local_service(instance):
-        RecordedCommand(action_id).wait(timeout_s=timeout_s)
+    if local := local_service(instance):
+        local.record(action_id).wait(timeout_s=timeout_s)
     else:
         _settle_detached(pool, instance, action_id, timeout_s=timeout_s)
 
 
 def conclude_service_action(instance: Instance, action_id: str) -> None:
     """Note that an action was verified or has failed. Until then, a resume does not repeat a local restart."""
-    if local_service(instance):
-        RecordedCommand(action_id).forget()
+    if local := local_service(instance):
+        local.record(action_id).forget()
 
 
 def _settle_detached(pool: SshPool, instance: Instance, action_id: str, *, timeout_s: float) -> DetachedState:

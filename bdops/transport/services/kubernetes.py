@@ -84,7 +84,6 @@ class Pod(LocalService):
 
         Raises BudgetRefuses, and OperationFailed (ACT_FAILED or ACT_TIMEOUT).
         """
-        assert action == "restart", "the planner refuses other actions"
         end = time.monotonic() + timeout_s
         if self._is_untouched(planned):
             self._evict(planned)

@@ -62,7 +62,7 @@ class LocalService:
         The record of a restart stays until the job has its outcome, because the command may return before the identity
         changes. Raises OperationFailed (ACT_TIMEOUT, or ACT_FAILED if the command failed without any effect).
         """
-        command = RecordedCommand(action_id)
+        command = self.record(action_id)
         command.start(self.argv(action))
         done = command.wait(timeout_s=timeout_s)
         if action != "restart":
@@ -74,6 +74,10 @@ class LocalService:
             command.forget()
             raise self._failure(problem)
         say(problem)
+
+    def record(self, action_id: str) -> RecordedCommand:
+        """Return an action's command. An ID is unique only on its host, so the record also names the instance."""
+        return RecordedCommand(f"{action_id}.{self.name.replace('/', '.')}")
 
     def token(self) -> str | None:
         """Return the token of the current start, or None if there is none."""

@@ -122,7 +122,7 @@ def test_a_restart_is_adopted_until_it_is_concluded(tmp_path: Path) -> None:
     runs, go = tmp_path / "runs", tmp_path / "go"
     script = 'echo run >>"$0"; until [ -e "$1" ]; do sleep 0.05; done'
     server = with_commands("echo same", restart=("sh", "-c", script, str(runs), str(go)))
-    first = RecordedCommand("job.1")
+    first = RecordedCommand("job.1.c.zk.a")
     first.start(("sh", "-c", script, str(runs), str(go)))
     with pytest.raises(OperationFailed) as raised:
         restart(server, timeout_s=0.2)
