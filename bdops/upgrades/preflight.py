@@ -10,6 +10,7 @@ from bdops.checks.advice import Hint
 from bdops.checks.model import CheckResult, Finding, Severity, general_cause, worst
 from bdops.core.gate import Permission, Reason, evaluate
 from bdops.core.gate import describe as describe_reason
+from bdops.core.indexes import group_by
 from bdops.core.units import format_list
 from bdops.errors import BdopsError, Refused
 from bdops.upgrades.catalog import Catalog, Rule, read_catalog
@@ -111,8 +112,13 @@ def acceptable_rules(component: str) -> dict[str, str]:
 
 def describe(result: CheckResult) -> str:
     """Describe a result in one line, with its first objects."""
-    objects = format_list([f"{finding.object}: {finding.detail}" for finding in result.objects], 3)
-    return f"{result.code}: {result.summary}" + (f" ({objects})" if objects else "")
+    return f"{result.code}: {_with_evidence(result.summary, result.objects)}"
+
+
+def _with_evidence(summary: str, found: Iterable[Concern | Finding]) -> str:
+    by_detail = group_by(found, lambda item: item.detail)
+    evidence = [f"{format_list((item.object for item in items), 2)}: {detail}" for detail, items in by_detail.items()]
+    return f"{summary} ({format_list(evidence, 3)})" if evidence else summary
 
 
 def _reason(result: CheckResult, acceptable: bool) -> Reason:
@@ -131,13 +137,11 @@ def _concerns(condition: Callable[[], Iterable[Concern]], subject: str) -> list[
         concerns.extend(condition())
     except BdopsError as e:
         concerns.append(Concern(subject, e.message, unknown=True))
-    return concerns
+    return sorted(concerns, key=lambda concern: concern.object)
 
 
 def _notice(code: str, rule: Rule, subject: str, concerns: Sequence[Concern]) -> CheckResult:
-    evidence = format_list([f"{concern.object}: {concern.detail}" for concern in concerns], 3)
-    summary = f"{rule.summary} ({evidence})" if evidence else rule.summary
-    notices = (Hint(general_cause(code), rule.advice),)
+    summary, notices = _with_evidence(rule.summary, concerns), (Hint(general_cause(code), rule.advice),)
     return CheckResult(code=code, severity=Severity.OK, subject=subject, summary=summary, notices=notices)
 
 

@@ -67,7 +67,8 @@ def test_the_preflight_names_each_trap_and_stops_nothing(optional_lab: Lab, opti
     limits = {f"message.timestamp.{side}.max.ms": DAY_MS for side in ("before", "after")}
     client.set_configs(lab, "topic", "dated", limits)
     client.set_configs(lab, "broker", "1", {"min.insync.replicas": None})
-    client.set_configs(lab, "broker", "", {"log.message.timestamp.after.max.ms": DAY_MS})
+    for host in kafka.HOSTS:
+        client.set_configs(lab, "broker", str(kafka.node_id(host)), {"log.message.timestamp.after.max.ms": DAY_MS})
     eventually(lambda: bdops("kafka", "upgrade", "check", "--to", "4.3").returncode == 0, 30)
 
 

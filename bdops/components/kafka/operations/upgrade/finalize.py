@@ -73,10 +73,9 @@ def perform(instances: Sequence[Instance], step: Step, context: ActionContext) -
 def losses(cluster: KafkaView, instances: Sequence[Instance], step: Step) -> Iterator[Loss]:
     """Yield the old feature levels, and the minimums that eligible leader replicas replace."""
     remaining = _remaining(step_arguments(step, Finalization).features, servers.finalized_features(instances))
-    for feature in remaining:
-        name = f"feature {feature}"
-        yield Loss(object=name, kind="overwritten", amount=feature.new - feature.old, unit="levels",
-                   announced_by=(FINALIZE,))  # fmt: skip
+    if remaining:
+        what = "the feature levels that allow a rollback"
+        yield Loss(object=what, kind="overwritten", amount=len(remaining), unit="levels", announced_by=(FINALIZE,))
     if any(feature.name == ELIGIBLE_LEADERS and not feature.old for feature in remaining):
         brokers = [i for i in instances if "broker" in i.roles]
         default = servers.ask_any(brokers, lambda c, deadline: queries.broker_configs(c, None, deadline, (MIN_ISR,)))
