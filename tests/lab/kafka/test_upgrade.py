@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 
 import pytest
 
@@ -91,7 +92,9 @@ def test_an_upgrade_under_load_is_undone_before_finalize(optional_lab: Lab, opti
     assert upgrade_status(bdops, "kafka")[0] == {"3.9"}
 
 
-def test_an_upgrade_under_load_is_finalized_and_then_has_no_undo(optional_lab: Lab, optional_bdops: Bdops) -> None:
+def test_an_upgrade_under_load_is_finalized_and_then_has_no_undo(
+    optional_lab: Lab, optional_bdops: Bdops, home: Path
+) -> None:
     lab, bdops = optional_lab, optional_bdops
     starts = job_control.spawns(lab, "kafka")
     with under_load(lab):
@@ -104,7 +107,8 @@ def test_an_upgrade_under_load_is_finalized_and_then_has_no_undo(optional_lab: L
         client.set_configs(lab, "broker", "1", {"min.insync.replicas": None})
 
         assert bdops(*FINALIZE).returncode == 2, "without a terminal the name cannot be typed"
-        done = bdops(*FINALIZE, "--yes")
+        job_control.killed(lab, home, "before", "act_ended", *FINALIZE, "--yes")
+        done = bdops("jobs", "resume", "--yes")
         assert done.returncode == 0, done.stdout + done.stderr
     raised = {feature["name"] for feature in job_control.newest_plan(lab).steps[0].args["features"]}
     assert raised >= {f"{x}.version" for x in ("metadata", "group", "transaction", "eligible.leader.replicas", "kraft")}
