@@ -43,6 +43,17 @@ def test_who_may_read_sees_all_of_it_and_all_is_well(user: str, secured: Secured
     assert {shard.index for shard in state.shards or ()} == {*es_load.INDICES, OWN}
 
 
+def test_the_certificates_of_both_ports_and_the_file_of_each_node_are_read(secured: Secured) -> None:
+    deployment = secured.lab.deployment("es")
+    state = COMPONENT.read_state(deployment, timeout_s=20)
+    assert {(c.instance, c.listener) for c in state.certificates or ()} == {
+        (instance.name, port) for instance in deployment.instances for port in ("http", "transport")
+    }
+    assert [(Path(file.path or "").name, file.problem) for file in state.settings_files or ()] == [
+        ("opensearch.yml", None)
+    ] * len(deployment.instances)
+
+
 def test_a_restart_with_no_more_than_the_documented_permissions(secured: Secured) -> None:
     """Its index has a copy on every node (`auto_expand_replicas: 0-all`), and is in no restart's way."""
     done = secured.run("es", "restart", "node3", "--yes", "--reason", "new certificate", "-o", "json")

@@ -85,7 +85,10 @@ def test_a_command_that_installs_nothing_pauses_at_the_first_node(optional_lab: 
 
 
 def create_held_back_replica(lab: Lab, master: str, eventually: Callable[..., Any]) -> None:
-    """Create an index as soon as the first node is new, and wait until only its version keeps a replica back."""
+    """Create an index as soon as the first node is new, and wait until only its version keeps a replica back.
+
+    Then set a removed setting behind the preflight's back, for the next test.
+    """
     node = node_of(lab, master)
 
     def has_new_node() -> bool:
@@ -100,6 +103,7 @@ def create_held_back_replica(lab: Lab, master: str, eventually: Callable[..., An
     eventually(has_new_node, UPGRADE_S)
     node.put(LATE, {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}, timeout_s=2 * CALL_S)
     eventually(is_held_back, 120)
+    node.put("_cluster/settings", {"persistent": {RELOCATIONS: "true"}}, timeout_s=CALL_S)
 
 
 def test_one_command_upgrades_the_cluster_under_load(optional_lab: Lab, optional_bdops: Bdops, eventually) -> None:
@@ -115,7 +119,7 @@ def test_one_command_upgrades_the_cluster_under_load(optional_lab: Lab, optional
     done = [event["instance"] for event in job_control.events_of(lab, "step_done")]
     assert done[-1] == f"{lab.name}/es/{master}"
     assert upgrade_status(bdops, "es")[0] == {"8.19"}
-    eventually(lambda: es.healthy(lab) is None, 60)
+    eventually(lambda: es.is_settled(lab), 60)
     node_of(lab, master).delete(LATE, timeout_s=CALL_S)
 
     plan = job_control.newest_plan(lab)
@@ -127,3 +131,13 @@ def test_one_command_upgrades_the_cluster_under_load(optional_lab: Lab, optional
     pids, job = job_control.pids(lab, "es"), job_control.job_folders(lab)[0].name
     assert outcome(bdops("jobs", "undo", job, "--yes", "-o", "json")) == (5, "UPGRADE_NO_ROLLBACK")
     assert job_control.pids(lab, "es") == pids
+
+
+def test_an_archived_setting_blocks_changes_until_it_is_removed(optional_lab: Lab, optional_bdops: Bdops) -> None:
+    archived = f"archived.{RELOCATIONS}"
+    assert cluster_settings(optional_lab) == {"persistent": {archived: "true"}}
+    refused = optional_bdops("es", "settings", "set", "logger.bdops=INFO", "--yes", "-o", "json")
+    assert outcome(refused) == (5, "ES_SETTING_ARCHIVED")
+    done = optional_bdops("es", "settings", "set", f"{archived}=default", "--yes")
+    assert done.returncode == 0, done.stderr
+    assert cluster_settings(optional_lab) == {}
