@@ -465,9 +465,9 @@ Temporary setting overrides:
   change: allocation is changed before the ledger knows
   old: |2
             context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
-            self._set(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
+            self.set_setting(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
   new: |2
-            self._set(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
+            self.set_setting(level, ENABLE, PRIMARIES, context.timeout_s, avoid=instance)
             context.record_override(CLUSTER, key, previous=previous, value=PRIMARIES)
   test: tests/unit/components/es/operations/test_driver.py::test_the_previous_value_is_recorded_before_allocation_is_changed
 - file: bdops/components/es/operations/driver.py

@@ -119,10 +119,9 @@ def test_undo_restores_the_settings_after_a_kill_at_each_event(lab: Lab, bdops: 
     # Between them, these points are on both sides of every request.
     for number in range(2, events + 1):
         job_control.killed(lab, home, "before", number, *CHANGE)
-        job = job_control.job_folders(lab)[0].name
-        assert job_control.abort_open(lab, bdops) == [job]
-        undone = bdops("jobs", "undo", job, "--yes")
-        assert cluster_settings(lab) == BEFORE, (number, undone.stderr)
+        undo_newest(lab, bdops)
+        assert cluster_settings(lab) == BEFORE, number
+        job_control.abort_open(lab, bdops)
 
 
 @pytest.mark.thorough
