@@ -370,8 +370,8 @@ The order of a restart:
 - file: bdops/components/hdfs/operations/restart.py
   function: _rank
   change: the controller of the active NameNode goes before the failover
-  old: return 40 if is_active(view, name) else 20
-  new: return 20
+  old: return active if is_active(view, name) else standby
+  new: return standby
   test: tests/unit/components/hdfs/operations/test_restart.py::TestOrder::test_journals_standby_failover_former_active_datanodes_by_rack
 - file: bdops/components/hdfs/operations/restart.py
   function: ACTIONS
