@@ -73,13 +73,13 @@ def test_a_grant_and_a_quota_are_applied_replaced_and_undone(secured: Secured) -
 def test_a_refusal_comes_before_any_change(secured: Secured) -> None:
     before, topic = exported(secured), {"topics": {"test-access": {"partitions": 1}}}
     denial = {"principal": "User:*", "deny": "describe", "topic": "ord", "prefixed": True}
-    assert apply(secured, {**topic, "acls": [denial]}, code=5).json["error"]["code"] == "KAFKA_ACL_OWN_USER"
+    assert apply(secured, {**topic, "acls": [denial]}, code=5).json["errors"][0]["code"] == "KAFKA_ACL_OWN_USER"
     revoke = ("--delete", f"acl=allow {OWN} from * to alter cluster kafka-cluster")
     apply(secured, {**topic, "acls": []}, *revoke, "--accept-risk", "KAFKA_ACL_OWN_USER", code=5)
     denial = {"principal": f"User:{security.ADMIN}", "deny": "all", "cluster": "kafka-cluster"}
-    assert apply(secured, {"acls": [denial]}, code=5).json["error"]["code"] == "KAFKA_ACL_BROKER_USER"
+    assert apply(secured, {"acls": [denial]}, code=5).json["errors"][0]["code"] == "KAFKA_ACL_BROKER_USER"
     misspelt = {"user": "billing", "limits": {"producer_rate": 5}}
-    assert apply(secured, {**topic, "quotas": [misspelt]}, code=3).json["error"]["code"] == "TOPICS_INVALID"
+    assert apply(secured, {**topic, "quotas": [misspelt]}, code=3).json["errors"][0]["code"] == "TOPICS_INVALID"
     assert exported(secured) == before
 
 
@@ -89,7 +89,7 @@ def test_a_killed_job_is_resumed_and_undone(secured: Secured, when: str, event: 
     reader = f"acl=allow User:{security.READER} *"
     argv = (*TOPICS, "apply", write(secured, wanted), "--delete", reader, "--yes")
     job_control.killed(secured.lab, secured.home, when, event, *argv)
-    job = job_control.job_folders(secured.lab)[-1].name
+    job = job_control.job_folders(secured.lab)[0].name
     secured.run("jobs", "resume", job, "--yes")
     assert {acl["principal"] for acl in exported(secured)["acls"]} == {"User:billing", OWN}
     secured.run("jobs", "undo", job, "--yes")

@@ -17,7 +17,7 @@ def test_a_change_of_the_voters_is_refused(optional_bdops: Bdops) -> None:
     assert (listed["status"], listed["data"]["quorum"]) == ("ok", "static")
     for verb in ("add", "remove", "replace"):
         done = optional_bdops("kafka", "voters", verb, "node1", "--yes", "-o", "json")
-        assert (done.returncode, done.json["error"]["code"]) == (5, "KAFKA_VOTERS_STATIC")
+        assert (done.returncode, done.json["errors"][0]["code"]) == (5, "KAFKA_VOTERS_STATIC")
 
 
 @pytest.mark.parametrize("host", ["node3", "node4"], ids=["controller", "broker"])

@@ -102,7 +102,7 @@ def test_a_first_acl_that_shuts_others_out_must_be_accepted(bdops: Bdops, tmp_pa
     (path := tmp_path / "acls.yaml").write_text(yaml.safe_dump({"acls": acls}))
     apply = ("kafka", "topics", "apply", str(path), "--yes", "-o", "json")
     refused = bdops(*apply)
-    assert (refused.returncode, refused.json["error"]["code"]) == (5, "KAFKA_ACL_DEFAULT")
+    assert (refused.returncode, refused.json["errors"][0]["code"]) == (5, "KAFKA_ACL_DEFAULT")
     done = bdops(*apply, "--accept-risk", "KAFKA_ACL_DEFAULT")
     assert done.returncode == 0, done.stderr
     diff = ("kafka", "topics", "diff", str(path), "--detailed-exitcode")

@@ -18,6 +18,12 @@ VOTERS = ("kafka", "voters")
 NO_SPARE = ("--accept-risk", "KAFKA_VOTERS_NO_SPARE")
 
 
+@pytest.fixture(autouse=True)
+def all_voters_vote(bdops: Bdops, eventually) -> None:
+    """After a failed test, emptying another disk would destroy the lab's quorum."""
+    eventually(lambda: bdops(*VOTERS, "-o", "json").json["status"] == "ok", 20)
+
+
 def directories(bdops: Bdops) -> dict[str, str]:
     """Return the directory ID of each voter."""
     rows = bdops(*VOTERS, "-o", "json").json["data"]["voters"]
@@ -31,7 +37,7 @@ def leader(bdops: Bdops) -> str:
 def refusal(bdops: Bdops, *argv: str) -> tuple[int, str]:
     done = bdops(*argv, "--yes", "-o", "json")
     assert done.returncode, done.stdout
-    return done.returncode, done.json["error"]["code"]
+    return done.returncode, done.json["errors"][0]["code"]
 
 
 def replace_disks(lab: Lab, host: str) -> None:
@@ -41,8 +47,12 @@ def replace_disks(lab: Lab, host: str) -> None:
         shutil.rmtree(folder)
     argv = kafka.format_argv(lab, host)
     lab.run_java([*argv[: argv.index("--initial-controllers")], "--no-initial-controllers"])
+    kafka_client.wait_state(
+        lab, "another leader", ["quorum"], lambda state: state.quorum.leader_id not in (None, kafka.node_id(host))
+    )
 
 
+@pytest.mark.thorough
 def test_a_healthy_quorum_needs_no_change_and_keeps_its_spare_voter(bdops: Bdops) -> None:
     listed = bdops(*VOTERS, "-o", "json").json
     assert (listed["status"], listed["data"]["quorum"], len(listed["data"]["voters"])) == ("ok", "dynamic", 3)
@@ -74,7 +84,7 @@ def test_a_replacement_that_is_killed_between_its_requests_resumes(lab: Lab, bdo
     job_control.killed(lab, home, "before", "act_ended", *VOTERS, "replace", "node2", "--yes")
     assert directories(bdops).keys() == {"node1", "node3"}
 
-    job = job_control.job_folders(lab)[-1].name
+    job = job_control.job_folders(lab)[0].name
     resumed = bdops("jobs", "resume", job, "--yes", timeout_s=300)
     assert resumed.returncode == 0, resumed.stderr
     after = directories(bdops)
@@ -84,13 +94,17 @@ def test_a_replacement_that_is_killed_between_its_requests_resumes(lab: Lab, bdo
 
 
 @pytest.mark.thorough
-def test_the_leader_is_removed_and_an_undo_adds_it_again(lab: Lab, bdops: Bdops) -> None:
+def test_the_leader_is_removed_and_an_undo_adds_it_again(bdops: Bdops, eventually) -> None:
     before, first = directories(bdops), leader(bdops)
     done = bdops(*VOTERS, "remove", first, *NO_SPARE, "--yes", "-o", "json", timeout_s=300)
     assert done.returncode == 0, done.stderr
     assert directories(bdops).keys() == before.keys() - {first}
 
-    kafka_client.await_in_sync(lab)
+    def observers() -> list[str]:
+        rows = bdops(*VOTERS, "-o", "json").json["data"]["voters"]
+        return [r["server"] for r in rows if r["role"] == "observer" and r["lag_ms"] in range(2000)]
+
+    eventually(lambda: observers() == [first], 60)
     undone = bdops("jobs", "undo", done.json["data"]["job"], "--yes", timeout_s=300)
     assert undone.returncode == 0, undone.stderr
     assert directories(bdops) == before
