@@ -15,6 +15,8 @@ from tests.support import job_control
 from tests.support.cli import Ran
 
 UPGRADE_S = 600
+_RESTART_BOUNDS = (("act_announced", "stop"), ("act_announced", "shutdown-upgrade"), ("verified", "restart"))
+"""A DataNode stops at its `shutdown-upgrade`."""
 
 
 def install(component: str, version: str) -> str:
@@ -74,6 +76,6 @@ def _restarts_s(events: Sequence[Event]) -> float:
     for event in events:
         if event["event"] == "wave_started":
             waves.append([])
-        elif (event["event"], event.get("act")) in (("act_announced", "stop"), ("verified", "restart")):
+        elif (event["event"], event.get("act")) in _RESTART_BOUNDS:
             waves[-1].append(datetime.fromisoformat(event["at"]))
     return sum((wave[-1] - wave[0]).total_seconds() for wave in waves if wave)

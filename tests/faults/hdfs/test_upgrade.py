@@ -68,7 +68,7 @@ def layouts(lab: Lab) -> set[str]:
 
 def restarted(lab: Lab) -> list[str]:
     events = job_control.events_of(lab, "step_done")
-    return [event["instance"].split("/", 2)[2] for event in events if event["instance"]]
+    return [event["instance"].split("/", 2)[2] for event in events if event.get("instance")]
 
 
 def test_the_preflight_refuses_namenodes_without_a_start_command(
@@ -94,8 +94,11 @@ def test_a_command_that_installs_nothing_pauses_at_the_standby(optional_lab: Lab
     assert refusal(optional_lab, optional_bdops, "hdfs", "restart", "node4", "--yes") == "HDFS_ROLLING_UPGRADE"
 
 
-def test_an_undo_downgrades_datanodes_and_then_namenodes(optional_lab: Lab, optional_bdops: Bdops) -> None:
-    succeed(optional_bdops, *UPGRADE, "@namenode,node4")
+def test_a_killed_upgrade_is_resumed_and_then_undone(optional_lab: Lab, optional_bdops: Bdops, home: Path) -> None:
+    """The undo takes the DataNodes first. It works because the NameNodes still write the old layout."""
+    with job_control.running(optional_lab, home, *UPGRADE, "--soak", "1s", "@namenode,node4") as (_, await_event):
+        await_event("verified", act="run")
+    succeed(optional_bdops, "jobs", "resume")
     assert status(optional_bdops) == ("mixed", {"namenode": {NEW}, "journalnode": {OLD}, "datanode": {OLD, NEW}})
     assert layouts(optional_lab) == {"layoutVersion=-66"}
     upgraded, job = restarted(optional_lab), job_control.job_folders(optional_lab)[0].name
@@ -129,12 +132,12 @@ def test_an_upgrade_under_load_loses_no_write(optional_lab: Lab, optional_bdops:
         "no upgrade in progress",
         {"namenode": {NEW}, "journalnode": {OLD}, "datanode": {NEW}},
     )
-    assert layouts(optional_lab) == {"layoutVersion=-67"}
+    optional_lab.wait("the new layout", lambda: layouts(optional_lab) == {"layoutVersion=-67"}, 30)
     assert refusal(optional_lab, optional_bdops, "jobs", "undo", job, "--yes") == "UPGRADE_NO_ROLLBACK"
 
 
 def test_journalnodes_are_upgraded_when_they_are_selected(optional_lab: Lab, optional_bdops: Bdops) -> None:
-    succeed(optional_bdops, *upgrade_argv("hdfs", "3.5", "--no-snapshot", "@journalnode", soak="1s"))
+    succeed(optional_bdops, *upgrade_argv("hdfs", "3.5", "--no-snapshot", "@journalnode"))
     phase, versions = status(optional_bdops)
     assert (phase, versions["journalnode"]) == ("no upgrade in progress", {NEW})
     optional_lab.wait("HDFS to be healthy", lambda: hdfs.unhealthy(optional_lab) is None, 90)
