@@ -73,6 +73,7 @@ SYSTEMS_BY_VERB: dict[str, tuple[str, ...]] = {
     "restart": ("kafka", "hdfs", "es", "zk", "yarn", "hive", "flink", "trino", "host"),
     "rebalance": ("kafka", "hdfs", "es"),
     "snapshot": ("kafka", "hdfs", "es", "zk", "hive", "flink"),
+    "upgrade": ("kafka", "hdfs", "es", "zk"),
 }
 """The verbs that users try without a system, and the systems that have them."""
 
