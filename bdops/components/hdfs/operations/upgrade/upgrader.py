@@ -109,8 +109,7 @@ class HdfsUpgrader(Upgrader[HdfsState]):
         if not _is_open(state):
             return None
         detail = "DataNodes keep deleted blocks until `bdops hdfs upgrade finalize`"
-        # The NameNodes do not report the version that they ran before.
-        return Unfinalized(detail=detail, can_roll_back=state.rolling_upgrade and state.rolling_upgrade.rollback_image)
+        return Unfinalized(detail=detail, can_roll_back=bool(self.manual_rollback(state)))
 
     def finalization(self, state: HdfsState) -> Sequence[Target]:
         target = Target(name="rolling upgrade", acts=(FINALIZE,), note="delete the rollback data")
