@@ -149,8 +149,9 @@ def running_work(session: Session, suspects: Sequence[Subject], timeout_s: float
     if clusters:
         from bdops.jobs.published_work import published_work
 
+        components = {subject.component.name for subject in suspects}
         tasks = {
-            cluster.name: partial(published_work, cluster, timeout_s=timeout_s)
+            cluster.name: partial(published_work, cluster, components, timeout_s=timeout_s)
             for cluster in session.inventory().clusters
             if cluster.name in clusters
         }

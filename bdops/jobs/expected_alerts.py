@@ -35,7 +35,10 @@ def expected_alerts(job: str, plan: Plan, state: JobState) -> PlannedWork | None
     if state.stopped:
         instances |= state.stopped & {step.instance for step in plan.steps if {"start", "restart"} & set(step.acts)}
     hosts = {step.name for step, progress in announced if step.component == "host" and not progress.done}
-    settings = {entry.override.key.rpartition("/")[2] for entry in state.active_overrides} - {HOOK}
+    # A server that was down before the job is a real problem until the job has repaired it.
+    instances -= set(plan.down)
+    keys = {entry.override.key.rpartition("/")[2] for entry in state.active_overrides}
+    settings = {key for key in keys if key != HOOK and not key.isdigit()}  # Numbered keys name no setting.
     if not (instances or hosts or settings):
         return None
     until = NO_END

@@ -90,10 +90,27 @@ def _fixed(targets: Sequence[Target]) -> Targets:
 
 def _in_batch(targets: Targets, number: int, size: int) -> Targets:
     """Mark targets as one batch. A leader's stop must not be deferred, or its host would reboot while it runs."""
-    return lambda driver, state, names: [
-        replace(target, leader_last=False, args={**target.args, BATCH: [number, size]})
-        for target in targets(driver, state, names)
-    ]
+
+    def marked(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
+        restarts = {t.instance: t.acts for t in driver.targets(state, names, "restart")} if driver.around_outage else {}
+        return [
+            replace(
+                target,
+                acts=_enclosed(target.acts, driver.around_outage, restarts.get(target.instance, ())),
+                leader_last=False,
+                args={**target.args, BATCH: [number, size]},
+            )
+            for target in targets(driver, state, names)
+        ]
+
+    return marked
+
+
+def _enclosed(actions: Sequence[str], pairs: Mapping[str, str], restart: Collection[str]) -> tuple[str, ...]:
+    """Add the pairs of actions that the instance's restart has, such as Elasticsearch's limit on allocation."""
+    used = {before: after for before, after in pairs.items() if before in restart}
+    longer = {"stop": (*used, "stop"), "start": ("start", *used.values())}
+    return tuple(name for action in actions for name in longer.get(action, (action,)))
 
 
 def _gate_targets(deployment: str, hosts: Sequence[str]) -> Targets:

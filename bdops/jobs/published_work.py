@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Collection
 from contextlib import closing
 from functools import partial
 
@@ -24,10 +25,10 @@ echo "@lease $(date +%s)"
 """
 
 
-def published_work(cluster: Cluster, *, timeout_s: float) -> tuple[PlannedWork, ...]:
+def published_work(cluster: Cluster, components: Collection[str], *, timeout_s: float) -> tuple[PlannedWork, ...]:
     """Return the work of the job that holds the lease. A lease that cannot be read explains nothing.
 
-    If too few hosts respond, the job markers are read too.
+    If too few hosts respond, the job markers of `components` are read too.
     """
     began = time.monotonic()
     # Without any service, the inventory may not be meant for SSH at all.
@@ -38,7 +39,7 @@ def published_work(cluster: Cluster, *, timeout_s: float) -> tuple[PlannedWork, 
         tasks = {host.name: partial(read_on_host, pool, host, cluster.name, timeout_s) for host in hosts}
         owners = list(read_all(tasks, timeout_s=timeout_s, enough=needed).values.values())
         if len(owners) < needed:
-            tasks = {d.name: partial(_read_marker, pool, d) for d in cluster.deployments}
+            tasks = {d.name: partial(_read_marker, pool, d) for d in cluster.deployments if d.component in components}
             left_s = max(timeout_s - (time.monotonic() - began), timeout_s / 2)
             owners += read_all(tasks, timeout_s=left_s).values.values()
     return tuple(dict.fromkeys(work for owner in owners if owner for work in owner.work))

@@ -142,13 +142,17 @@ class Run:
             )
 
     def release_override(self, step: Step, object: str, key: str) -> None:
-        """Release a step's hold on an override, and restore the setting if no other step holds it."""
+        """Release a step's hold on an override, and restore the setting if no other step holds it.
+
+        The steps of a batch hold it together, so that a start can release what a stop has set.
+        """
         with self.lock:
             entry = self.active_entry(step.component, object, key)
             if entry is None:
                 return
-            if step.id in entry.holders:
-                self.note("given_back", step=step.id, component=step.component, object=object, key=key)
+            batch = {s.id for s in self.plan.steps if s.batch == step.batch} if step.batch else {step.id}
+            for holder in sorted(entry.holders & batch):
+                self.note("given_back", step=holder, component=step.component, object=object, key=key)
             if not entry.holders:
                 self.restore(entry)
 

@@ -242,6 +242,8 @@ class Driver(Protocol[S]):
     rules: RestartRules
     undo_notes: Mapping[str, str]
     """One sentence for each action on how `reversal` undoes it, or why it does not."""
+    around_outage: Mapping[str, str]
+    """Pairs of a restart's actions that also enclose a host's maintenance: before the stop, and after the start."""
     neighbours: Sequence[Deployment]
     """The cluster's other deployments, set by `open_site`."""
 
@@ -396,6 +398,7 @@ class BaseDriver:
     component: str
     rules: RestartRules = RestartRules()
     undo_notes: Mapping[str, str] = MappingProxyType({})
+    around_outage: Mapping[str, str] = MappingProxyType({})
     neighbours: Sequence[Deployment] = ()
 
     def limit_reads(self, actions: Collection[str]) -> None:

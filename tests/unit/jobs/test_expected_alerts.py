@@ -44,6 +44,10 @@ def test_the_broker_that_is_being_restarted_is_no_alarm_and_another_one_is() -> 
     assert (both.severity, [f.object for f in both.objects]) == (Severity.CRITICAL, ["orders-1", "orders-2"])
 
 
+def test_a_broker_that_was_down_before_the_job_stays_an_alarm() -> None:
+    assert expected_alerts("job1", replace(PLAN, down=(NODE3,)), replay(BEGUN)) is None
+
+
 def test_a_broker_that_does_not_come_back_in_time_is_an_alarm_again() -> None:
     alerts = expected_alerts("job1", PLAN, replay(BEGUN))
     assert alerts is not None

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any
 
 import pytest
 
 from bdops.core.gate import Budget, GateFacts
 from bdops.core.model import Cluster, Deployment, Host
-from bdops.core.plan import Plan, steps_in_waves
+from bdops.core.plan import Plan, Target, steps_in_waves
 from bdops.errors import ExitCode
 from bdops.jobs import forecast
 from bdops.jobs.executor import Limits
@@ -74,8 +75,8 @@ def test_a_host_whose_server_is_down_goes_first(world: World) -> None:
     assert waves_of(world)[0] == ("e",)
 
 
-def maintenance_plan(world: World, waves: list[tuple[str, ...]]) -> Plan:
-    driver = SimDriver(world)
+def maintenance_plan(world: World, waves: list[tuple[str, ...]], kind: type[SimDriver] = SimDriver) -> Plan:
+    driver = kind(world)
     state, planned = driver.read(timeout_s=1), []
     for part in maintenance({"sim": driver}, [deployment_of(world)], waves, {}):
         targets = part.targets(driver, state, part.names)
@@ -105,6 +106,24 @@ def test_a_wave_of_hosts_begins_only_if_its_starts_fit_the_window(world: World, 
     assert outcome.error
     assert outcome.error.code == "WINDOW_ENDS"
     assert world.serving == set(world.names)
+
+
+class Enclosing(SimDriver):
+    """Has a setting that must hold from before the stop until after the start."""
+
+    around_outage = MappingProxyType({"off": "on"})
+
+    def targets(self, state: Any, instances: Collection[str], verb: str) -> tuple[Target, ...]:
+        targets = super().targets(state, instances, verb)
+        return targets if verb == "restart" else tuple(replace(target, acts=(verb,)) for target in targets)
+
+
+def test_a_wave_restores_the_settings_of_its_stops(world: World, tmp_path: Path) -> None:
+    plan = maintenance_plan(world, waves_of(world), Enclosing)
+    assert {step.acts for step in plan.steps} == {("gate",), ("off", "stop"), ("start", "on")}
+    _, journal = carry_out(world, plan, tmp_path / "journal")
+    assert [event["event"] for event in journal.events].count("restored") == 3
+    assert world.setting == "all"
 
 
 def test_a_leader_that_has_moved_stops_with_its_host(world: World, tmp_path: Path) -> None:

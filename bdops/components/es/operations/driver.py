@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from functools import partial
+from types import MappingProxyType
 from typing import Any
 
 from bdops.collect.parallel import read_all
@@ -97,6 +98,7 @@ class EsDriver(BaseDriver):
 
     component = "es"
     undo_notes = UNDO_NOTES
+    around_outage = MappingProxyType({restart.ALLOCATION_PRIMARIES: restart.ALLOCATION_BACK})
 
     def __init__(self, deployment: Deployment, pool: SshPool | None = None) -> None:
         self._deployment = deployment

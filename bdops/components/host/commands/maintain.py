@@ -84,7 +84,8 @@ def deployments_on(cluster: Cluster, hosts: Sequence[Host]) -> list[Deployment]:
 def _resume(session: Session, site: Site, request: Request, limits: Limits) -> bool:
     """A new plan would reboot the finished hosts again, as when cron repeats a command with `--between`."""
     for paused in unfinished_jobs(store(), site.cluster.name):
-        if (paused.plan.command, paused.plan.options.get("maintenance")) == (request.command, request.stored):
+        stored = paused.plan.options.get("maintenance", Request(command=request.command).stored)
+        if (paused.plan.command, stored) == (request.command, request.stored):
             return resume_job(session, site, paused, limits)
     return False
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from types import MappingProxyType
 
 from bdops.components.host.operations import reboot
 from bdops.components.host.operations.other_services import has_service
@@ -48,6 +49,9 @@ class HostDriver(StatelessDriver):
 
     component = "host"
     rules = RestartRules(act_timeout_s=ACT_TIMEOUT_S, stable_reads=1)
+    undo_notes = MappingProxyType(
+        {"run": "The command on the host is not undone.", "reboot": "A reboot needs no undo."}
+    )
 
     def __init__(self, cluster: Cluster, pool: SshPool) -> None:
         super().__init__(cluster.name)
