@@ -12,12 +12,14 @@ import pytest
 
 from bdops.core.gate import Budget, GateFacts
 from bdops.core.model import Cluster, Deployment, Host
-from bdops.core.plan import Plan, Target, steps_in_waves
+from bdops.core.plan import Plan, Step, Target, steps_in_waves
 from bdops.errors import ExitCode
 from bdops.jobs import forecast
 from bdops.jobs.executor import Limits
 from bdops.jobs.host_waves import HostCandidate, plan_host_waves, read_hosts
 from bdops.jobs.maintenance import maintenance
+from bdops.plugin.driver import Action, ActionTable
+from tests.support import job_simulation
 from tests.support.job_simulation import SimDriver, World, carry_out, instance_of, plan_of, simulated_services
 
 HOSTS = [HostCandidate(name=n, instances=(f"kafka/{n}", f"zk/{n}"), rack=f"r{i % 2}") for i, n in enumerate("abcd")]
@@ -113,12 +115,18 @@ class Enclosing(SimDriver):
 
     around_outage = MappingProxyType({"off": "on"})
 
+    def actions(self, step: Step) -> ActionTable:
+        return {**super().actions(step), "on": lambda: Action(self._on)}
+
     def targets(self, state: Any, instances: Collection[str], verb: str) -> tuple[Target, ...]:
         targets = super().targets(state, instances, verb)
         return targets if verb == "restart" else tuple(replace(target, acts=(verb,)) for target in targets)
 
 
-def test_a_wave_restores_the_settings_of_its_stops(world: World, tmp_path: Path) -> None:
+def test_a_wave_restores_the_settings_of_its_stops(
+    world: World, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(job_simulation, "SimDriver", Enclosing)
     plan = maintenance_plan(world, waves_of(world), Enclosing)
     assert {step.acts for step in plan.steps} == {("gate",), ("off", "stop"), ("start", "on")}
     _, journal = carry_out(world, plan, tmp_path / "journal")
