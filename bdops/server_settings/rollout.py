@@ -27,7 +27,14 @@ from bdops.server_settings.editing import Changes, Edit, plan_edits
 from bdops.server_settings.file_commands import FileChange, file_change, inspect_file, restore_command, write_command
 from bdops.server_settings.files import choose_file, find_files
 from bdops.server_settings.keys import any_of, is_secret
-from bdops.server_settings.rollout_actions import CHECK_FILE, VERIFY_SETTINGS, RolloutArgs, unapplied, used_values
+from bdops.server_settings.rollout_actions import (
+    CHECK_FILE,
+    READ_SETTINGS,
+    VERIFY_SETTINGS,
+    RolloutArgs,
+    unapplied,
+    used_values,
+)
 from bdops.transport.services.actions import require_host, service_of
 from bdops.transport.ssh.pool import SshPool, queue_time_s
 
@@ -181,18 +188,30 @@ def rollout_targets(restarts: Sequence[Target], servers: Sequence[ServerChange],
     """Add the change to a component's restart targets. The first server of each role restarts alone."""
     by_name = {server.instance.name: server for server in servers}
     roles: set[str] = set()
+    # Each rank is split into one for the first server of each role, and a last one for the others.
+    parts = len({target.role for target in restarts}) + 1
     targets = []
     for target in sorted(restarts, key=lambda target: target.rank):
-        server, rank = by_name.get(target.instance or ""), 2 * target.rank + 1
+        server, part = by_name.get(target.instance or ""), parts - 1
         if server and "restart" in target.acts:
             everyone = () if roles else tuple(by_name)
-            args = RolloutArgs(rollout_values=dict(changes), rollout_file=server.change, rollout_servers=everyone)
+            args = RolloutArgs(
+                rollout_values=dict(changes),
+                rollout_old_values=_old_values(server.file, changes),
+                rollout_file=server.change,
+                rollout_servers=everyone,
+            )
             target = replace(target, acts=(CHECK_FILE, *target.acts), args={**target.args, **as_json(args)})
             target = with_command(target, _command(server, changes))
-            rank -= target.role not in roles
+            part = part if target.role in roles else len(roles)
             roles.add(target.role)
-        targets.append(replace(target, rank=rank))
+        targets.append(replace(target, rank=target.rank * parts + part))
     return targets
+
+
+def _old_values(file: SettingsFile, changes: Changes) -> dict[str, str | None]:
+    """Return what an undo restores: None for a key that the file lacks, and nothing for a secret."""
+    return {key: file.entries.get(key) for key in changes if file.entries.get(key, "") is not None}
 
 
 def _command(server: ServerChange, changes: Changes) -> RestartCommand:
@@ -202,6 +221,7 @@ def _command(server: ServerChange, changes: Changes) -> RestartCommand:
         undo=restore_command(server.change),
         label=f"{'edit' if server.edits else 'keep'} {format_list(changes, 3)} in {name}",
         verify=(VERIFY_SETTINGS,),
+        verify_undo=(READ_SETTINGS,),
     )
 
 

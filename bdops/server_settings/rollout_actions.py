@@ -32,6 +32,8 @@ CHECK_FILE = "check-file"
 """Require that the file is still the planned one, before the server stops."""
 VERIFY_SETTINGS = "verify-settings"
 """Require the restarted server to report the new values."""
+READ_SETTINGS = "read-settings"
+"""End an undo: report old values that the server does not run with. It declares the losses of the old values."""
 
 READ_TIMEOUT_S = 20.0
 REPORT_WITHIN_S = 30.0
@@ -42,6 +44,7 @@ class RolloutArgs:
     """The arguments of one server's step. `rollout_servers` has all servers of the job, but only in its first step."""
 
     rollout_values: dict[str, str | None]
+    rollout_old_values: dict[str, str | None]
     rollout_file: FileChange
     rollout_servers: tuple[str, ...] = ()
 
@@ -56,12 +59,17 @@ class RolloutActions:
         self._instances = {instance.name: instance for instance in deployment.instances}
 
     def actions(self) -> ActionTable:
-        return {CHECK_FILE: lambda: Action(self._check_file), VERIFY_SETTINGS: lambda: Action(self._verify)}
+        return {
+            CHECK_FILE: lambda: Action(self._check_file),
+            VERIFY_SETTINGS: lambda: Action(self._verify),
+            READ_SETTINGS: lambda: Action(self._read_old_values),
+        }
 
     def effects(self) -> Mapping[str, Effect]:
         return {
             CHECK_FILE: Destroys("data that the servers delete under the new settings", self._losses),
             VERIFY_SETTINGS: NoLoss("it only reads"),
+            READ_SETTINGS: Destroys("data that the servers delete under the old settings", self._undo_losses),
         }
 
     def require_undoable(self, steps: Sequence[Step]) -> None:
@@ -95,6 +103,23 @@ class RolloutActions:
     def _losses(self, query: LossQuery) -> Iterable[Loss]:
         rollout = self._whole_rollout(query.step)
         return self._support.losses(rollout) if rollout else ()
+
+    def _undo_losses(self, query: LossQuery) -> Iterable[Loss]:
+        """The first step of an undo job measures for all servers with its old values. A rollback has no such step."""
+        old = step_arguments(query.step, RolloutArgs).rollout_old_values
+        alike = [s for s in query.job if READ_SETTINGS in s.acts and s.args["rollout_old_values"] == old]
+        if not alike or alike[0].id != query.step.id:
+            return ()
+        instances = [self._instances[step.instance or ""] for step in alike]
+        return self._support.losses(Rollout(self._deployment, instances, old, request_timeout(READ_TIMEOUT_S)))
+
+    def _read_old_values(self, step: Step, context: ActionContext) -> None:
+        """The old file is back either way, so another value, such as a newer dynamic one, fails nothing."""
+        instance = self._instances[step.instance or ""]
+        if self._support.reports(instance):
+            values = used_values(self._support, instance, step_arguments(step, RolloutArgs).rollout_old_values)
+            if other := list(unapplied(self._support, values, self._wait_for_settings(instance, context))):
+                context.say(f"{step.name} has its old file again, but runs with {', '.join(other)}")
 
     def _check_file(self, step: Step, context: ActionContext) -> None:
         """A saved plan may be days old, so the first step also evaluates the system's rules again."""

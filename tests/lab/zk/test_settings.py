@@ -62,7 +62,7 @@ def test_a_changed_file_is_named_and_its_secret_is_not(bdops, files, tmp_path):
 def test_a_misspelt_key_or_a_secret_is_refused_with_nothing_changed(lab, bdops, files, assignment, code):
     before = texts(files), job_control.pids(lab, "zk"), job_control.job_folders(lab)
     refused = bdops("zk", "settings", "rollout", assignment, "--yes", "-o", "json")
-    assert (refused.returncode, refused.json["error"]["code"]) == (5, code)
+    assert (refused.returncode, refused.json["errors"][0]["code"]) == (5, code)
     assert "line-canary" not in refused.stdout + refused.stderr
     assert (texts(files), job_control.pids(lab, "zk"), job_control.job_folders(lab)) == before
 
@@ -94,7 +94,7 @@ def test_a_killed_rollout_is_resumed_and_its_undo_restores_every_file(lab, bdops
     rolled_out, pids = files["node1"].read_bytes(), job_control.pids(lab, "zk")
     append(files["node1"], "# a later change")
     refused = bdops("jobs", "undo", job, "--yes", "-o", "json")
-    assert (refused.returncode, refused.json["error"]["code"]) == (5, "SETTINGS_FILE_CHANGED")
+    assert (refused.returncode, refused.json["errors"][0]["code"]) == (5, "SETTINGS_FILE_CHANGED")
     assert job_control.pids(lab, "zk") == pids
 
     files["node1"].write_bytes(rolled_out)
@@ -108,7 +108,7 @@ def test_a_killed_rollout_is_resumed_and_its_undo_restores_every_file(lab, bdops
 def test_a_value_that_keeps_a_server_from_starting_touches_one_server(lab, bdops, files):
     before, starts = texts(files), job_control.spawns(lab, "zk")
     failed = bdops("zk", "settings", "rollout", "tickTime=soon", "--yes", "-o", "json")
-    assert (failed.returncode, failed.json["error"]["code"]) == (7, "NOT_BACK"), failed.stderr
+    assert (failed.returncode, failed.json["errors"][0]["code"]) == (7, "NOT_BACK"), failed.stderr
     assert sum(count > 0 for count in job_control.restarts(lab, "zk", starts).values()) == 1
     assert texts(files) == before
     assert values(bdops, "tickTime") == dict.fromkeys(zk.HOSTS, "1000")
@@ -121,5 +121,5 @@ def test_a_file_that_changed_after_planning_stops_no_server(lab, bdops, files, t
     assert planned.returncode == 0, planned.stderr
     append(files["node1"], "# a later change")
     started = bdops("jobs", "start", plan, "--yes", "-o", "json")
-    assert started.json["error"]["code"] == "SETTINGS_FILE_CHANGED"
+    assert started.json["errors"][0]["code"] == "SETTINGS_FILE_CHANGED"
     assert job_control.pids(lab, "zk") == pids

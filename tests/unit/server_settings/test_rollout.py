@@ -38,10 +38,13 @@ def change(host, text="a=1\n"):
     )
 
 
-def test_the_first_server_of_each_role_restarts_alone():
+@pytest.mark.parametrize("later_rank", [0, 1])
+def test_the_first_server_of_each_role_restarts_alone(later_rank):
     servers = [change(host) for host in ("j1", "d1", "d2", "d3")]
     names = [server.instance.name for server in servers]
-    restarts = [Target(name=n, instance=n, acts=("restart",), role=n[-2], rank=int(n[-2] == "d")) for n in names]
+    restarts = [
+        Target(name=n, instance=n, acts=("restart",), role=n[-2], rank=later_rank * (n[-2] == "d")) for n in names
+    ]
     waves = steps_in_waves("zk", rollout_targets(restarts, servers, CHANGES), GateFacts(names=frozenset(names)))
     assert [[step.name for step in wave] for wave in waves] == [names[:1], names[1:2], names[2:]]
     assert waves[0][0].acts == ("check-file", "restart", "verify-settings")
