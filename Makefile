@@ -5,7 +5,7 @@ PYTEST_ARGS ?=
 # Two labs side by side, and beside them the tests that start servers of their own (tests/conftest.py).
 ON_SERVERS := tests/lab tests/faults -n 3 --dist loadgroup --no-loadscope-reorder
 # The comparisons of docs/performance.md. Each sets up its own input or lab.
-ONLY ?= hdfs_blocks kafka_check zk_tree es_check growth restart_waves es_rebalance_large log_reading
+ONLY ?= hdfs_blocks kafka_check zk_tree es_check growth restart_waves es_rebalance_large log_reading settings
 
 .DEFAULT_GOAL := help
 .PHONY: help setup demo test test-slow test-canaries test-all fast prepared lint compiled unit lab-tests examples every-event mutations lowest bench generate site dist release clean

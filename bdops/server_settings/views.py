@@ -66,7 +66,7 @@ def settings_report(
         for row, names in sorted(grouped.items(), key=lambda item: (item[0].key, -len(item[1])))
     ]
     unread = [{"server": short_name(s.name), "part": "settings", "why": s.error} for s in servers if s.error]
-    unread += [{"server": short_name(f.name), "part": "file", "why": f.error} for f in files or () if f.problem]
+    unread += [{"server": short_name(f.name), "part": "file", "why": f.error or ""} for f in files or () if f.problem]
     # Without SSH the running settings are still a complete answer, unless the question is about the files.
     is_unknown = any(s.error for s in servers) or any(f.problem and (pending or f.path) for f in files or ())
     columns = _COLUMNS if files is not None else _COLUMNS[:4]
