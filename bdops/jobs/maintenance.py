@@ -44,7 +44,7 @@ def maintenance(
 
     `deployments` are in stop order. `commands` has the target that runs on each host while its servers are stopped.
     """
-    parts = []
+    parts: list[Part] = []
     for number, hosts in enumerate(waves, start=1):
         local = [deployment for deployment in deployments if instances_on(deployment, hosts)]
         batch = stops(drivers, local, hosts)

@@ -98,7 +98,7 @@ class EsDriver(BaseDriver):
 
     component = "es"
     undo_notes = UNDO_NOTES
-    around_outage = MappingProxyType({restart.ALLOCATION_PRIMARIES: restart.ALLOCATION_BACK})
+    around_outage: Mapping[str, str] = MappingProxyType({restart.ALLOCATION_PRIMARIES: restart.ALLOCATION_BACK})
 
     def __init__(self, deployment: Deployment, pool: SshPool | None = None) -> None:
         self._deployment = deployment

@@ -49,7 +49,7 @@ class HostDriver(StatelessDriver):
 
     component = "host"
     rules = RestartRules(act_timeout_s=ACT_TIMEOUT_S, stable_reads=1)
-    undo_notes = MappingProxyType(
+    undo_notes: Mapping[str, str] = MappingProxyType(
         {"run": "The command on the host is not undone.", "reboot": "A reboot needs no undo."}
     )
 
