@@ -67,7 +67,8 @@ def acl_change(wanted: Access, live: Acls, delete: Collection[str]) -> AclChange
     ]
     if problems:
         raise ConfigErrors(problems)
-    unlisted, remove = sorted(live.keys() - listed.keys()), {}
+    unlisted = sorted(live.keys() - listed.keys())
+    remove: dict[str, Mapping[str, str]] = {}
     for pattern in delete:
         # The text of an ACL contains `*`. As a pattern it would match other ACLs once its own is gone.
         matches = pattern.__eq__ if _WHOLE_ACL.fullmatch(pattern) else matcher(pattern, unlisted)

@@ -167,7 +167,7 @@ def _lost_vote_note(cluster: KafkaView, broker_id: int) -> str:
         return ""
     return (
         f"; it is also a controller, so only {len(quorum.voters) - 1} of {len(quorum.voters)} voters remain. "
-        f"Remove it with `bdops kafka voters remove {broker_id:d}`, unless the quorum is static"
+        f"Remove it with `bdops kafka voters remove {broker_id:d}`, unless controller.quorum.voters is set"
     )
 
 
