@@ -58,7 +58,7 @@ def test_renewed_certificates_are_presented_without_a_restart(secured: Secured) 
         authority.issue(ca_file.parent, host, (host, lab.host(host).address))
     assert not any(presents_its_file(secured, host) for host in kafka.HOSTS)
 
-    print(secured.run(*RELOAD).stderr)
+    secured.run(*RELOAD)
 
     assert all(presents_its_file(secured, host) for host in kafka.HOSTS)
     assert job_control.pids(lab, "kafka") == pids

@@ -37,7 +37,7 @@ def reload_tls(ctx: typer.Context, on: On = None) -> None:
     """Load renewed certificates without a restart.
 
     Replace the keystore files first, under the same paths. The brokers reload them one at a time, and each must present
-    a new serial number before the next one begins. Controllers need a restart.
+    a new serial number before the next one begins. Dedicated controllers need a restart.
 
     Example: bdops kafka settings reload-tls --dry-run
     """

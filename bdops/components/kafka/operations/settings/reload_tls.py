@@ -75,7 +75,7 @@ def plan_reload(deployment: Deployment, names: Collection[str], say: Callable[[s
         if instance.name in ids
     )
     if controllers := [instance.name for instance in selected if instance.name not in ids]:
-        say(f"{format_list(controllers, 3)}: a controller needs a restart to load a new certificate")
+        say(f"{format_list(controllers, 3)}: a dedicated controller needs a restart to load a new certificate")
     return targets
 
 
@@ -145,7 +145,7 @@ def reload(deployment: Deployment, step: Step, context: ActionContext) -> None:
         certificate = shown.get(listener.name)
         is_old = certificate is not None and certificate.serial == work.serials.get(listener.name)
         remark = " (needs a restart)" if listener.is_controller else " (unchanged)"
-        context.say(f"{instance.name} {listener.name}: {_describe(certificate)}{remark if is_old else ''}")
+        context.say(f"{listener.name} has {_describe(certificate)}{remark if is_old else ''}")
     _require_usable(instance, work, shown)
 
 
