@@ -209,7 +209,7 @@ def _copy_row(server: Server, source: Server) -> dict[str, Any]:
     notes = [
         f"{role}s {ensemble.describe_members(members, role)}, {ensemble.short_name(source.name)} has "
         f"{ensemble.describe_members(source.members, role)}"
-        for role in ("participant", "observer")
+        for role in (("participant", "observer") if members != source.members else ())
         if ensemble.describe_members(members, role) != ensemble.describe_members(source.members, role)
         and (role == "participant" or (server.observers_known and source.observers_known and server.mode != "observer"))
     ]
