@@ -51,8 +51,7 @@ def test_check_names_a_value_that_is_only_in_one_file(lab: Lab, bdops: Bdops) ->
             "ES_RESTART_PENDING": ("warning", [f"node2:{QUEUE}"]),
         }
         plan = bdops("es", "restart", "--only", "stale", "--dry-run", "-o", "json")
-    assert f"{lab.name}/es/node2" in plan.stdout
-    assert sum(map(len, plan.json["data"]["waves"])) == 1
+    assert [step["name"] for step in plan.json["data"]["waves"]] == [f"{lab.name}/es/node2"]
 
 
 def test_set_and_undo_restore_both_levels_and_a_list(lab: Lab, bdops: Bdops) -> None:
@@ -74,7 +73,6 @@ def test_set_and_undo_restore_both_levels_and_a_list(lab: Lab, bdops: Bdops) -> 
             pytest.param(*case, marks=pytest.mark.thorough)
             for case in (
                 ("indices.recovery.max_byte_per_sec=default", "SETTING_UNKNOWN"),
-                ("cluster.*=default", "SETTING_UNKNOWN"),
                 (f"{QUEUE}=500", "SETTING_STATIC"),
                 (f"{RATE}=fast", "SETTING_INVALID"),
                 ("cluster.blocks.read_only=true", "ES_SETTING_BLOCKS_WRITES"),
@@ -87,6 +85,15 @@ def test_set_and_undo_restore_both_levels_and_a_list(lab: Lab, bdops: Bdops) -> 
 def test_a_refused_change_changes_nothing(lab: Lab, bdops: Bdops, assignment: str, code: str) -> None:
     assert outcome(bdops("es", "settings", "set", assignment, "logger.bdops=INFO", "--yes", "-o", "json")) == (5, code)
     assert cluster_settings(lab) == {}
+
+
+@pytest.mark.thorough
+def test_a_wildcard_in_a_file_removes_nothing(lab: Lab, bdops: Bdops, tmp_path: Path) -> None:
+    put_settings(lab, **BEFORE)
+    file = tmp_path / "settings.yaml"
+    file.write_text("settings: {indices.*: default}")
+    assert outcome(bdops("es", "settings", "apply", str(file), "--yes", "-o", "json")) == (5, "SETTING_UNKNOWN")
+    assert cluster_settings(lab) == BEFORE
 
 
 @pytest.mark.thorough

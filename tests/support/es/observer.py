@@ -33,7 +33,8 @@ AGAIN = (429, 502, 503, 504)
 
 VIEW = (
     "/_cluster/state/master_node,nodes,metadata,routing_table?local=true&filter_path=master_node,nodes.*.name,"
-    "metadata.cluster_coordination.term,routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state"
+    "metadata.cluster_coordination.term,routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state,"
+    "routing_table.indices.*.shards.*.recovery_source.type"
 )
 
 
@@ -218,10 +219,11 @@ class Sampler:
 
 
 def colour(indices: dict[str, Any]) -> str:
-    """Red: a primary is not active; yellow: a replica is not."""
+    """Red: a primary is not active; yellow: a replica is not, or a new index is starting, as in the cluster health."""
     copies = [copy for index in indices.values() for shard in index["shards"].values() for copy in shard]
     missing = [copy for copy in copies if copy["state"] not in ("STARTED", "RELOCATING")]
-    return "red" if any(copy["primary"] for copy in missing) else "yellow" if missing else "green"
+    lost = [copy for copy in missing if copy["primary"] and copy["recovery_source"]["type"] != "EMPTY_STORE"]
+    return "red" if lost else "yellow" if missing else "green"
 
 
 def main() -> None:

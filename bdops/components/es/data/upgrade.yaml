@@ -32,7 +32,7 @@ rules:
     new_from: "8.0"
     severity: critical
     summary: the deprecation API reports critical issues for the next major version
-    advice: Resolve the critical issues of `GET _migration/deprecations`.
+    advice: Resolve the critical issues of `GET _migration/deprecations`. Without that API, follow the migration guide.
     source: Elasticsearch Guide, "Deprecation info APIs"
   ES_UPGRADE_SYSTEM_FEATURES:
     new_from: "8.0"
