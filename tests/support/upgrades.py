@@ -15,8 +15,11 @@ from tests.support import job_control
 from tests.support.cli import Ran
 
 UPGRADE_S = 600
-_RESTART_BOUNDS = (("act_announced", "stop"), ("act_announced", "shutdown-upgrade"), ("verified", "restart"))
-"""A DataNode stops at its `shutdown-upgrade`."""
+_RESTART_BOUNDS = (
+    *(("act_announced", action) for action in ("stop", "shutdown-upgrade")),
+    *(("verified", action) for action in ("restart", "allocation-back")),
+)
+"""A DataNode stops at its `shutdown-upgrade`. An Elasticsearch node recovers its replicas in `allocation-back`."""
 
 
 def install(component: str, version: str) -> str:
