@@ -75,6 +75,22 @@ def test_the_preflight_names_each_trap_and_stops_nothing(optional_lab: Lab, opti
 
 def test_an_upgrade_under_load_is_undone_before_finalize(optional_lab: Lab, optional_bdops: Bdops) -> None:
     lab, bdops = optional_lab, optional_bdops
+    starts = job_control.spawns(lab, "kafka")
+    with under_load(lab):
+        timed_upgrade(lab, bdops, UPGRADE)
+        job = job_control.job_folders(lab)[0].name
+        assert job_control.restarts(lab, "kafka", starts) == dict.fromkeys(kafka.HOSTS, 1)
+        assert upgrade_status(bdops, "kafka") == ({"4.3"}, "not finalized", "possible")
+
+        undone = bdops("jobs", "undo", job, "--yes", timeout_s=UPGRADE_S)
+        assert undone.returncode == 0, undone.stderr
+    assert upgrade_status(bdops, "kafka")[0] == {"3.9"}
+
+
+def test_a_paused_upgrade_is_resumed_and_finalized_and_then_has_no_undo(
+    optional_lab: Lab, optional_bdops: Bdops, home: Path
+) -> None:
+    lab, bdops = optional_lab, optional_bdops
     with under_load(lab):
         assert bdops(*UPGRADE, "--stop-after", "1", timeout_s=UPGRADE_S).returncode == 7
         job = job_control.job_folders(lab)[0].name
@@ -85,22 +101,6 @@ def test_an_upgrade_under_load_is_undone_before_finalize(optional_lab: Lab, opti
 
         resumed = bdops(*UPGRADE, timeout_s=UPGRADE_S)
         assert (resumed.returncode, resumed.json["data"]["job"]) == (0, job), resumed.stderr
-        assert upgrade_status(bdops, "kafka") == ({"4.3"}, "not finalized", "possible")
-
-        undone = bdops("jobs", "undo", job, "--yes", timeout_s=UPGRADE_S)
-        assert undone.returncode == 0, undone.stderr
-    assert upgrade_status(bdops, "kafka")[0] == {"3.9"}
-
-
-def test_an_upgrade_under_load_is_finalized_and_then_has_no_undo(
-    optional_lab: Lab, optional_bdops: Bdops, home: Path
-) -> None:
-    lab, bdops = optional_lab, optional_bdops
-    starts = job_control.spawns(lab, "kafka")
-    with under_load(lab):
-        timed_upgrade(lab, bdops, UPGRADE)
-        job = job_control.job_folders(lab)[0].name
-        assert job_control.restarts(lab, "kafka", starts) == dict.fromkeys(kafka.HOSTS, 1)
 
         client.set_configs(lab, "broker", "1", {"min.insync.replicas": "1"})
         assert outcome(bdops(*FINALIZE, "--yes")) == (5, "KAFKA_UPGRADE_BROKER_MIN_ISR")
