@@ -184,7 +184,8 @@ def optional_lab(request: pytest.FixtureRequest, home: Path, new_state_dir: Call
         yield Lab.open(attach)
         return
     components = sorted(needed(request.node) or components_of_directory(request.node))
-    with own_lab("optional", components, components, home=home, state_dir=new_state_dir()) as running:
+    names = [component.partition("=")[0] for component in components]
+    with own_lab("optional", components, names, home=home, state_dir=new_state_dir()) as running:
         yield running
 
 
