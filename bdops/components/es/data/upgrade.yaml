@@ -65,3 +65,14 @@ rules:
     summary: version 8 enables security by default, and such a node cannot join a cluster without it
     advice: Set xpack.security.enabled in elasticsearch.yml. Accept this rule if the --run command replaces the file.
     source: Elasticsearch Guide, "Security settings"
+  ES_UPGRADE_ORDER:
+    severity: critical
+    acceptable: true
+    summary: the selector skips nodes that must go first, so they may be unable to rejoin or to receive shards
+    advice: Select these nodes too, or omit the selector.
+    source: *elastic
+  ES_UPGRADE_PLUGINS:
+    severity: notice
+    summary: a node does not start with plugins of another version
+    advice: If nodes have plugins, let the --run command install them again.
+    source: *elastic

@@ -17,7 +17,7 @@ from bdops.components.es.state import ClusterSettings, EsState, Index, Shard, Un
 from bdops.core.server_settings import ServerSettings, Setting, SettingsFile
 from bdops.errors import StateUnknown
 from bdops.upgrades.catalog import read_catalog
-from bdops.upgrades.upgrader import Concern
+from bdops.upgrades.upgrader import Concern, Upgrade
 from tests.support.es.states import WATERMARKS, cluster, copies, instance
 
 OLD, NEW = "7.17.29", "8.19.21"
@@ -109,6 +109,17 @@ def test_removed_and_archived_cluster_settings_are_named_with_their_level() -> N
     ]
 
 
+def test_tls_settings_alone_do_not_decide_about_security() -> None:
+    assert objects(upgrade.implicit_security({"n": {"xpack.security.transport.ssl.enabled"}})) == [("n", False)]
+
+
+@pytest.mark.parametrize(("selected", "first"), [(["b1"], []), (["master", "a2"], ["b1", "b2"]), (list(RACKS), [])])
+def test_a_selector_must_not_take_a_master_before_old_data_nodes(selected: list[str], first: list[str]) -> None:
+    versions = {instance(name): NEW if name == "a1" else OLD for name in RACKS}
+    wanted = Upgrade(to="8.19", versions={instance(name): versions[instance(name)] for name in selected})
+    assert objects(upgrade.out_of_order(mixed(["a1"]), wanted, versions)) == [(instance(n), False) for n in first]
+
+
 def test_the_replacements_of_removed_settings_are_kept() -> None:
     old = ["node.master", "transport.profiles.client.reuse_address", "transport.tcp.port"]
     new = ["node.roles", "transport.profiles.client.tcp.reuse_address", "transport.port", "transport.tcp.no_delay"]
@@ -156,9 +167,10 @@ def test_only_critical_deprecations_count_in_any_section() -> None:
         "index_settings": {"logs": [warning, critical], "orders": [warning]},
         "ml_settings": [],
     }
-    assert objects(upgrade.critical_deprecations(body)) == [("node_settings", False), ("logs", False)]
+    assert objects(upgrade.critical_deprecations(body, of_nodes=False)) == [("logs", False)]
+    assert objects(upgrade.critical_deprecations(body, of_nodes=True)) == [("node_settings", False)]
     with pytest.raises(StateUnknown):
-        list(upgrade.critical_deprecations({"acknowledged": True}))
+        list(upgrade.critical_deprecations({"acknowledged": True}, of_nodes=False))
 
 
 @pytest.mark.parametrize(
