@@ -83,8 +83,8 @@ def _failure(run: Run, host: Host, result: detached.DetachedState) -> OperationF
     return OperationFailed(
         f"the command {how}: {lines[-1] if lines else 'no output'}",
         where=host.name,
-        hint=f"The server is stopped. Fix the cause and run `bdops jobs resume {job}`, or start it with "
-        f"`bdops jobs undo {job}`.",
+        hint=f"The server is stopped. Fix the cause and run `bdops jobs resume {job}`. To give up, run "
+        f"`bdops jobs abort {job}` and start the server.",
         code="COMMAND_FAILED",
     )
 

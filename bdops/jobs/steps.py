@@ -19,6 +19,7 @@ from bdops.jobs.actions import (
     settle,
 )
 from bdops.jobs.gating import (
+    GateRefused,
     pass_gate,
     pass_gate_and_files,
     require_stop_timeout,
@@ -106,8 +107,7 @@ def _restart_with_command(run: Run, step: Step, command: RestartCommand) -> None
     if RUN not in run.state.step(step.id).verified:
         settle(run, step, "stop")
         if not commands.has_begun(run, step) and not is_done(run, step, "stop"):
-            if not _is_down_in_rollback(run, step):
-                _prepare(run, step, step.acts.index("restart"))
+            _prepare(run, step, step.acts.index("restart"))
             perform(run, step, "stop", restart=False)
             wait_until_done(run, step, "stop", rules)
         commands.run_command(run, step, command)
@@ -140,12 +140,12 @@ def _roll_back(run: Run, step: Step) -> BdopsError:
     """
     failure, undoing = run.state.step(step.id).rollback, rollback_step(step)
     assert failure is not None
-    if RUN in run.state.step(step.id).attempts or _is_down_in_rollback(run, step):
-        # A server that is down has nothing to hand over.
+    if RUN in run.state.step(step.id).attempts or _is_down(run, step):
+        # A server that is down has nothing to hand over. If its process runs, its stop still needs the gate.
         undoing = replace(undoing, acts=undoing.acts[undoing.acts.index("restart") :])
     try:
         _run_actions(run, undoing)
-    except OperationFailed as e:
+    except (OperationFailed, GateRefused) as e:
         e.message = f"the rollback failed: {e.message}. It began because {failure['message']}"
         raise
     run.note("rolled_back", step=step.id, key=commands.key(run, undoing))
@@ -158,10 +158,7 @@ def _roll_back(run: Run, step: Step) -> BdopsError:
     )
 
 
-def _is_down_in_rollback(run: Run, step: Step) -> bool:
-    """Return whether a rollback concerns a server that does not serve. Stopping it needs no gate."""
-    if not run.state.step(step.id).rollback:
-        return False
+def _is_down(run: Run, step: Step) -> bool:
     driver = run.drivers[step.component]
     return is_done(run, step, "stop") or step.instance in driver.down(run.feeds[step.component].read())
 

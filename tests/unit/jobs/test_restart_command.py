@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 import pytest
 
 from bdops.checks.model import CheckResult, Severity
+from bdops.core.gate import GateFacts
 from bdops.core.model import Cluster, Deployment, Hooks
 from bdops.core.plan import SOAK, soak_target, steps_in_waves
 from bdops.core.restart_command import RestartCommand, command_of, shell_command, with_command
@@ -227,3 +228,25 @@ def test_the_server_that_the_driver_needs_goes_next(new_hosts, tmp_path, monkeyp
     monkeypatch.setattr(SimDriver, "needed_next", lambda self, instances: instances[-1] if hosts.ran else None)
     assert run(hosts, planned(hosts.world), tmp_path / "j")[0].exit_code is ExitCode.OK
     assert hosts.ran == ["install a", "install c", "install b"]
+
+
+def test_a_rollback_does_not_stop_a_running_server_that_the_gate_protects(new_hosts, tmp_path, monkeypatch):
+    """A server in recovery is slow to come back, and another stop would start its recovery over."""
+    hosts = new_hosts()
+    plan = planned(hosts.world)
+    start = hosts.world.start
+
+    def start_slowly(name):
+        start(name)
+        hosts.world.warming[name] = 10**9
+
+    def gate(driver, state, baseline):
+        known = set(THREE) - set(hosts.world.warming)
+        return GateFacts(names=frozenset(known))
+
+    monkeypatch.setattr(hosts.world, "start", start_slowly)
+    monkeypatch.setattr(SimDriver, "gate", gate)
+    monkeypatch.setattr(SimDriver, "rules", replace(SimDriver.rules, verify_timeout_s=0.1, gate_timeout_s=0.1))
+    outcome, _ = run(hosts, plan, tmp_path / "j")
+    assert outcome.exit_code is ExitCode.PAUSED
+    assert (hosts.ran, hosts.world.starts[THREE[0]]) == (["install a"], 1)
