@@ -2,8 +2,8 @@
 releases: ["2.10", "3.0", "3.1", "3.2", "3.3", "3.4", "3.5"]
 
 # A downgrade needs the old storage layouts. The DataNode's has been -57 since 2.8. The NameNode's went from -66 (3.3.1)
-# to -67 (3.4.0), but a NameNode writes the old one until the upgrade is finalized. That does not help an older release:
-# it cannot read the image or the edits of a later release line.
+# to -67 (3.4.0), but a NameNode writes the old one until the upgrade is finalized. Releases before 3.3.1 get no downgrade
+# from another release line, because later ones changed the image's string table and the edits of erasure coding.
 paths:
   - {old: ["3.3.1", "3.5"], new: ["3.3", "3.5"], rollback: until-finalize, source: "HDFS-8432; NameNodeLayoutVersion"}
   - {old: ["3.2", "3.2"], new: ["3.2", "3.2"], rollback: until-finalize, source: HDFS Rolling Upgrade}
