@@ -84,8 +84,14 @@ class HdfsUpgrader(Upgrader[HdfsState]):
     def snapshot(
         self, state: HdfsState, name: str, destination: str | None, request: planning.RequestInfo
     ) -> Sequence[Target]:
-        """Download the newest image, which outlasts the NameNodes' own rollback image."""
-        note = "in" if destination and destination.startswith("/") else "the newest image, to"
+        """Download the newest image, which outlasts the NameNodes' own rollback image.
+
+        During a rolling upgrade the newest checkpoint is the rollback image, which a NameNode does not serve.
+        """
+        is_directory = destination is not None and destination.startswith("/")
+        if in_rolling_upgrade(state) and not is_directory:
+            return ()
+        note = "in" if is_directory else "the newest image, to"
         return planning.create(self._open_repository(destination or "image"), name, request, note).targets
 
     def preparations(self, state: HdfsState, upgrade: Upgrade) -> Sequence[Target]:

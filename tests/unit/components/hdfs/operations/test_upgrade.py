@@ -18,6 +18,7 @@ from bdops.core.gate import evaluate
 from bdops.core.model import Service
 from bdops.core.plan import EXEMPT, UPGRADED, Step
 from bdops.errors import Refused, StateUnknown
+from bdops.snapshots.planning import RequestInfo
 from bdops.transport.ssh.pool import SshPool
 from bdops.upgrades.actions import VERIFY_VERSION
 from bdops.upgrades.catalog import read_catalog
@@ -118,6 +119,12 @@ def test_a_namenode_starts_with_the_option_until_the_upgrade_is_finalized() -> N
         return [t.name for t in driver(state).targets(state, [NN2, datanode(4)], "start") if t.args.get(UPGRADED)]
 
     assert (upgraded(running("3.5.0", rolling_upgrade=OPEN)), upgraded(running("3.5.0"))) == ([NN2], [])
+
+
+def test_no_image_is_downloaded_once_the_upgrade_is_prepared() -> None:
+    """The NameNodes would answer with HTTP 410."""
+    state = running("3.3.6", rolling_upgrade=OPEN)
+    assert upgrader(state).snapshot(state, "name", None, RequestInfo("tester", None, NOW)) == ()
 
 
 def test_a_datanode_that_a_finalized_upgrade_left_behind_opens_no_new_one() -> None:
