@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bdops.cli.settings import parse_assignments
 from bdops.core.gate import GateFacts
-from bdops.core.model import Host, Instance
+from bdops.core.loss import Loss, LossQuery
+from bdops.core.model import Deployment, Host, Instance
 from bdops.core.plan import Target, steps_in_waves
+from bdops.core.restart_command import rollback_step
 from bdops.core.server_settings import Setting, SettingsFile
 from bdops.errors import UsageError
 from bdops.plugin.server_settings import FileLocation, SettingsSupport
@@ -15,7 +19,7 @@ from bdops.server_settings.editing import plan_edits
 from bdops.server_settings.file_commands import file_change
 from bdops.server_settings.files import FoundFile, choose_file, parse_found_files
 from bdops.server_settings.rollout import ServerChange, rollout_targets, rollout_warnings
-from bdops.server_settings.rollout_actions import unapplied
+from bdops.server_settings.rollout_actions import CHECK_FILE, READ_SETTINGS, RolloutActions, unapplied
 
 SUPPORT = SettingsSupport(
     read_running=lambda *_: {}, file=FileLocation(name="a.cfg", format="properties"), per_server=("id",)
@@ -31,7 +35,7 @@ def change(host, text="a=1\n"):
     return ServerChange(
         instance=instance,
         running={},
-        file=SettingsFile(name=instance.name),
+        file=SettingsFile(name=instance.name, entries={"a": "1"}),
         text=text,
         edits=edits,
         change=file_change("/a.cfg", text, edits),
@@ -48,6 +52,27 @@ def test_the_first_server_of_each_role_restarts_alone(later_rank):
     waves = steps_in_waves("zk", rollout_targets(restarts, servers, CHANGES), GateFacts(names=frozenset(names)))
     assert [[step.name for step in wave] for wave in waves] == [names[:1], names[1:2], names[2:]]
     assert waves[0][0].acts == ("check-file", "restart", "verify-settings")
+
+
+def test_losses_are_measured_once_for_a_rollout_and_its_undo_but_not_for_a_rollback():
+    servers = [change("n1"), change("n2")]
+    names = [server.instance.name for server in servers]
+    targets = rollout_targets([Target(name=n, instance=n, acts=("restart",)) for n in names], servers, CHANGES)
+    job = [step for wave in steps_in_waves("zk", targets, GateFacts(names=frozenset(names))) for step in wave]
+    undo = [rollback_step(step) for step in job]
+
+    def losses(rollout):
+        return [Loss(object=rollout.changes["a"], kind="deleted", amount=len(rollout.instances), unit="servers")]
+
+    deployment = Deployment(cluster="prod", component="zk", instances=tuple(s.instance for s in servers), settings=None)
+    effects = RolloutActions(replace(SUPPORT, losses=losses), deployment, None).effects()
+
+    def measured(action, steps, plan):
+        return [(loss.object, loss.amount) for s in steps for loss in effects[action].measure(LossQuery(s, plan))]
+
+    assert measured(CHECK_FILE, job, job) == [("2", 2)]
+    assert measured(READ_SETTINGS, undo, undo) == [("1", 2)]
+    assert measured(CHECK_FILE, undo, job) == measured(READ_SETTINGS, undo, job) == []
 
 
 @pytest.mark.parametrize(
