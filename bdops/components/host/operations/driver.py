@@ -67,6 +67,8 @@ class HostDriver(StatelessDriver):
         host = self._hosts[name]
         boot_id = reboot.boot_id(self._pool, host)
         rebooting = reboot.reboot_command(self._pool, host, boot_id) if then_reboot else ()
+        if not then_reboot and not requests_reboot(argv):
+            reboot.require_no_scheduled_shutdown(self._pool, host)
         commands = {action: words for action, words in (("run", argv), ("reboot", rebooting)) if words}
         notes = [shell.command("", *words) for words in commands.values()]
         if then_reboot or requests_reboot(argv):
@@ -142,6 +144,11 @@ class HostDriver(StatelessDriver):
         return boot_id
 
     def _reboots(self, host: Host, command: Command, boot_id: str, context: ActionContext) -> bool:
+        if command.reboot:
+            # The command was killed. Unless it reboots by itself, the host has crashed while it ran.
+            reboot.await_login(self._pool, host, context)
+            if not (requests_reboot(command.argv) or reboot.script_names_reboot(self._pool, host, command.argv)):
+                return False
         return (
             requests_reboot(command.argv)
             or reboot.is_going_down(self._pool, host)

@@ -24,8 +24,9 @@ POLL_S = 2.0
 READ_TIMEOUT_S = 20.0
 
 _SUDO = ("sudo", "-n")
-_SHUTDOWN_PENDING = """
-[ -e /run/systemd/shutdown/scheduled ] || [ "$(systemctl is-system-running 2>/dev/null)" = stopping ] ||
+SCHEDULED = "/run/systemd/shutdown/scheduled"
+_SHUTDOWN_PENDING = f"""
+[ -e {SCHEDULED} ] || [ "$(systemctl is-system-running 2>/dev/null)" = stopping ] ||
   runlevel 2>/dev/null | grep -q ' [06]$' || grep -qsxE 'shutdown|reboot' /proc/[0-9]*/comm
 """
 # A script that only root may read counts as one that reboots.
@@ -98,13 +99,29 @@ def is_going_down(pool: SshPool, host: Host) -> bool:
         return True
 
 
+def require_no_scheduled_shutdown(pool: SshPool, host: Host) -> None:
+    """Raise Refused if a shutdown is already scheduled. The job would take it for the command's, and wait for it."""
+    if pool.run(host, ("test", "-e", SCHEDULED), timeout_s=READ_TIMEOUT_S).exit_status == 0:
+        raise Refused(
+            f"refused, nothing was changed: a shutdown is already scheduled on {host.name}",
+            hint="Add --reboot to reboot it safely now, or cancel the shutdown on the host with `shutdown -c`.",
+            code="SHUTDOWN_SCHEDULED",
+        )
+
+
+def script_names_reboot(pool: SshPool, host: Host, argv: Sequence[str]) -> bool:
+    """Return whether a script on the command line contains a reboot."""
+    words = re.findall(r"[^\s;&|()<>'\"]+", " ".join(argv))
+    lines = pool.run(host, ("sh", "-c", _PRINT_SCRIPTS, "sh", *argv, *words), timeout_s=READ_TIMEOUT_S).stdout
+    return REBOOT.search(lines) is not None
+
+
 def script_reboots(pool: SshPool, host: Host, argv: Sequence[str], old_boot_id: str, context: ActionContext) -> bool:
     """Return whether the host goes down soon after a script that names a reboot, such as `(sleep 15; reboot) &`."""
-    words = re.findall(r"[^\s;&|()<>'\"]+", " ".join(argv))
     deadline = time.monotonic() + SCRIPT_REBOOT_S
     try:
-        lines = pool.run(host, ("sh", "-c", _PRINT_SCRIPTS, "sh", *argv, *words), timeout_s=READ_TIMEOUT_S).stdout
-        while REBOOT.search(lines) and time.monotonic() < deadline:
+        may_reboot = script_names_reboot(pool, host, argv)
+        while may_reboot and time.monotonic() < deadline:
             context.waiting(f"a reboot of {host.name}, which the script may have requested")
             context.pause_if_due()
             context.wait(POLL_S)
@@ -116,8 +133,8 @@ def script_reboots(pool: SshPool, host: Host, argv: Sequence[str], old_boot_id: 
 
 
 def await_login(pool: SshPool, host: Host, context: ActionContext) -> str:
-    """Return the host's boot ID. A resumed job waits for it, because the host may be rebooting."""
-    return _await_boot_id(pool, host, context, lambda _: True) if context.attempt > 1 else boot_id(pool, host)
+    """Return the host's boot ID, and wait for it if the host is rebooting."""
+    return _await_boot_id(pool, host, context, lambda _: True)
 
 
 def await_reboot(

@@ -88,9 +88,22 @@ def test_killed_at_each_journal_line_the_command_and_the_reboot_run_once(maintai
 
 
 def test_a_command_that_reboots_by_itself_is_not_followed_by_a_second_reboot(maintain, tmp_path):
-    command = script(tmp_path / "patch", f"echo patch >>{tmp_path}/runs; {boot(tmp_path)}")
+    own_reboot = script(tmp_path / "own-reboot", boot(tmp_path))
+    command = script(tmp_path / "patch", f"echo patch >>{tmp_path}/runs; {own_reboot}")
     assert maintain(command, then_reboot=True).exit_code is ExitCode.OK
     assert (tmp_path / "runs").read_text().split() == ["patch"]
+
+
+def test_a_crash_during_the_command_is_a_failure(maintain, tmp_path):
+    outcome = maintain(script(tmp_path / "patch", boot(tmp_path)), then_reboot=True)
+    assert (outcome.exit_code, outcome.error.code) == (ExitCode.PAUSED, "COMMAND_FAILED")
+
+
+def test_a_shutdown_that_is_already_scheduled_is_refused(maintain, tmp_path, monkeypatch):
+    monkeypatch.setattr(reboot, "SCHEDULED", script(tmp_path / "scheduled", ""))
+    with pytest.raises(Refused) as refusal:
+        maintain("true")
+    assert refusal.value.code == "SHUTDOWN_SCHEDULED"
 
 
 def test_a_failed_reboot_pauses_the_job_and_a_resume_repeats_only_the_reboot(maintain, tmp_path):
