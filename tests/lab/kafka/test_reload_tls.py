@@ -40,9 +40,11 @@ def test_the_certificates_of_all_listeners_are_collected(secured: Secured) -> No
     assert others == {(host, "CONTROLLER") for host in kafka.CONTROLLERS}
 
 
-def test_a_reload_without_a_new_certificate_fails_and_leaves_nothing(secured: Secured) -> None:
+def test_a_reload_without_a_new_certificate_pauses_and_leaves_nothing(secured: Secured) -> None:
     before = secured.run("kafka", "settings", "export").stdout
-    assert secured.run(*RELOAD, "--on", "node4", code=1).json["errors"][0]["code"] == "TLS_NOT_RELOADED"
+    paused = secured.run(*RELOAD, "--on", "node4", code=7).json
+    secured.run("jobs", "abort", paused["data"]["job"])
+    assert paused["errors"][0]["code"] == "TLS_NOT_RELOADED"
     assert secured.run("kafka", "settings", "export").stdout == before
 
 
@@ -53,7 +55,8 @@ def test_renewed_certificates_are_presented_without_a_restart(secured: Secured) 
     authority, ca_file = security.CertificateAuthority.make("renewed"), security.ca_file(lab)
     security.write_secret(ca_file, ca_file.read_bytes() + authority.pem)
     for value in (ca_file, "default"):
-        secured.run("kafka", "settings", "set", f"{TRUSTSTORE}={value}", "--on", "node[1-4]", "--yes")
+        options = ("--on", "node[1-4]", "--accept-risk", "KAFKA_SETTINGS_LOCKOUT", "--yes")
+        secured.run("kafka", "settings", "set", f"{TRUSTSTORE}={value}", *options)
     for host in kafka.HOSTS:
         authority.issue(ca_file.parent, host, (host, lab.host(host).address))
     assert not any(presents_its_file(secured, host) for host in kafka.HOSTS)

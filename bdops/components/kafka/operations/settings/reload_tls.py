@@ -26,7 +26,7 @@ from bdops.core.plan import Step, Target
 from bdops.core.step_arguments import as_json, step_arguments
 from bdops.core.timeouts import request_timeout
 from bdops.core.units import format_list
-from bdops.errors import BdopsError, FailedCleanly, OperationFailed, Refused
+from bdops.errors import BdopsError, OperationFailed, Refused
 from bdops.plugin.driver import ActionContext
 
 RELOAD_TLS = "reload-tls"
@@ -135,10 +135,12 @@ def reload(deployment: Deployment, step: Step, context: ActionContext) -> None:
             if work.temporary:
                 alter.set_configs(connection, BROKER, str(work.broker), dict.fromkeys(work.temporary), new_deadline())
     if shown is None:
-        raise FailedCleanly(
+        _require_usable(instance, work, _certificates(instance, _reachable(work)))
+        raise OperationFailed(
             "the broker does not present a new certificate",
             where=instance.name,
-            hint="Check that its keystore file was replaced. If so, the broker's log says why it rejected the file.",
+            hint="Replace its keystore file, or see in its log why it rejected the file. If it already had the new "
+            "certificate, abort the job and select the other brokers with --on.",
             code="TLS_NOT_RELOADED",
         )
     for listener in work.listeners:
@@ -147,6 +149,10 @@ def reload(deployment: Deployment, step: Step, context: ActionContext) -> None:
         remark = " (needs a restart)" if listener.is_controller else " (unchanged)"
         context.say(f"{listener.name} has {_describe(certificate)}{remark if is_old else ''}")
     _require_usable(instance, work, shown)
+
+
+def _reachable(work: Reload) -> list[Listener]:
+    return [listener for listener in work.listeners if listener.name in work.serials]
 
 
 def _has_new_serial(work: Reload, shown: Mapping[str, ListenerCertificate]) -> bool:
@@ -161,13 +167,12 @@ def _await_new_serial(
 
     Each network thread loads the keystore for itself, and the threads take new connections in turn.
     """
-    reachable = [listener for listener in work.listeners if listener.name in work.serials]
     deadline = time.monotonic() + request_timeout(RELOAD_S)
     earlier, repeats = None, 0
     while repeats or time.monotonic() < deadline:
         context.waiting("a new serial number")
         context.wait(PAUSE_S)
-        shown = _certificates(instance, reachable)
+        shown = _certificates(instance, _reachable(work))
         repeats = repeats + 1 if shown == earlier and _has_new_serial(work, shown) else 0
         if repeats >= work.network_threads:
             return shown

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -31,6 +32,9 @@ TIMEOUT_S = 60.0
 UNVERIFIED = "KAFKA_SETTINGS_UNVERIFIED"
 _VALIDATION_ERRORS = {f"KAFKA_{code}" for code in (40, 42, 44)}
 """INVALID_CONFIG, INVALID_REQUEST and POLICY_VIOLATION."""
+LOCKOUT = "KAFKA_SETTINGS_LOCKOUT"
+_SECURITY_KEY = re.compile(r"(listener\.name\.[^.]+\.)?(ssl|sasl|principal)\.")
+_LIMIT_KEY = re.compile(r"(listener\.name\.[^.]+\.)?max\.connection")
 _ENDPOINT_KEYS = ("listeners", "advertised.listeners", "listener.security.protocol.map")
 
 
@@ -67,6 +71,24 @@ def unverified(brokers: Brokers) -> Iterator[Reason]:
             harm=f"the effect of the change there is unknown: {next(iter(brokers.silent.values()))}",
             acceptable=True,
         )
+
+
+def lockouts(changes: Sequence[Change]) -> Iterator[Reason]:
+    """Yield a reason for the changes that can reject clients, and then also the undo."""
+    keys = {
+        key
+        for change in changes
+        for key, value in change.values.items()
+        if _SECURITY_KEY.match(key) or (_LIMIT_KEY.match(key) and _is_stricter(value, change.previous[key]))
+    }
+    if keys:
+        harm = "the brokers may then reject clients, and bdops' own undo too"
+        yield Reason(rule=LOCKOUT, verdict=Permission.REFUSE, objects=tuple(sorted(keys)), harm=harm, acceptable=True)
+
+
+def _is_stricter(limit: str | None, previous: str | None) -> bool:
+    new, old = pool_size(limit), pool_size(previous)
+    return limit is not None and not (new and old and new >= old)
 
 
 def dynamic_levels(nodes: Nodes) -> Levels:
@@ -171,7 +193,7 @@ class BrokerSettings(SettingStore):
     def obstacles(self, changes: Sequence[Change]) -> list[Reason]:
         with opened_brokers(self._deployment, TIMEOUT_S) as brokers:
             reasons = list(unverified(brokers)) if any(change.scope == CLUSTER for change in changes) else []
-            return [*reasons, *inherited.reasons(_harm(brokers, (), changes))]
+            return [*reasons, *lockouts(changes), *inherited.reasons(_harm(brokers, (), changes))]
 
     def losses(self, change: Change, earlier: Sequence[Change]) -> list[Loss]:
         if inherited.RISKY_KEYS.isdisjoint(change.values):

@@ -14,7 +14,7 @@ from bdops.components.kafka.operations.settings import inherited
 from bdops.components.kafka.operations.settings.reload_tls import keystore_paths
 from bdops.components.kafka.operations.settings.rollout import expired_offsets
 from bdops.components.kafka.operations.settings.steps import split_into_steps
-from bdops.components.kafka.operations.settings.store import is_in_effect, require_dynamic
+from bdops.components.kafka.operations.settings.store import is_in_effect, lockouts, require_dynamic
 from bdops.components.kafka.state import Partition, Topic
 from bdops.core.server_settings import ServerSettings
 from bdops.errors import Refused
@@ -94,6 +94,23 @@ def test_a_value_that_is_stored_but_not_applied_is_not_in_effect() -> None:
     assert is_in_effect(stored, CLUSTER, "16")
     assert not is_in_effect(replace(stored, value="2"), CLUSTER, "16")
     assert not is_in_effect(stored, "node1", "16")
+
+
+@pytest.mark.parametrize(
+    ("key", "previous", "value", "is_refused"),
+    [
+        ("max.connections.per.ip", None, "1", True),
+        ("listener.name.out.max.connections", "100", "0", True),
+        ("max.connections", "100", "200", False),
+        ("max.connections", "100", None, False),
+        ("listener.name.out.ssl.client.auth", None, "required", True),
+        ("sasl.enabled.mechanisms", "PLAIN", None, True),
+        (THREADS, "8", "4", False),
+    ],
+)
+def test_a_change_that_can_lock_clients_out_is_refused(key, previous, value, is_refused) -> None:
+    change = Change(scope=CLUSTER, values={key: value}, previous={key: previous})
+    assert [reason.objects for reason in lockouts([change])] == ([(key,)] if is_refused else [])
 
 
 def sizes(brokers: list[ConfigEntry], value: str | None) -> list[tuple[str | None, str | None]]:
