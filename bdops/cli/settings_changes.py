@@ -14,6 +14,7 @@ import typer
 from bdops.cli.rolling import AcceptRisk, DetailedExitcode, Soak, accepted_risks, plan_and_run
 from bdops.cli.session import get_session
 from bdops.cli.settings import parse_assignments
+from bdops.core.shell import quote
 from bdops.core.units import format_list
 from bdops.errors import ExitCode, StateUnknown, UsageError
 
@@ -57,7 +58,7 @@ class DynamicSettings:
 
 def add_change_commands(app: App, system: DynamicSettings) -> None:
     """Add set, export, diff and apply to a component's `settings` group."""
-    prefix = f"bdops {system.component} settings"
+    prefix = f"bdops {quote(system.component)} settings"
     register_set = app.command(
         "set",
         help="Change settings without a restart.\n\nThe servers validate the values first, and each one must then "

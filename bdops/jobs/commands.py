@@ -79,12 +79,11 @@ def _wait(run: Run, step: Step) -> detached.DetachedState:
 def _failure(run: Run, host: Host, result: detached.DetachedState) -> OperationFailed:
     lines = redact_config(result.output).strip().splitlines()
     how = "was killed" if result.exit_status is None else f"exits {result.exit_status}"
-    job = quote(run.job_id)
     return OperationFailed(
         f"the command {how}: {lines[-1] if lines else 'no output'}",
         where=host.name,
-        hint=f"The server is stopped. Fix the cause and run `bdops jobs resume {job}`. To give up, run "
-        f"`bdops jobs abort {job}` and start the server.",
+        hint=f"The server is stopped. Fix the cause and run `bdops jobs resume {quote(run.job_id)}`. "
+        f"To give up, run `bdops jobs abort {quote(run.job_id)}` and start the server.",
         code="COMMAND_FAILED",
     )
 

@@ -116,11 +116,10 @@ def _wait(context: Context, seconds: float) -> None:
 
 
 def _failure(run: Run, step: Step, problems: list[str]) -> OperationFailed:
-    job = quote(run.job_id)
     return OperationFailed(
         f"the cluster became worse during the soak: {format_list(problems, 3)}",
         where=f"{run.plan.cluster}/{step.component}",
-        hint=f"Roll back with `bdops jobs undo {job}`, or continue with `bdops jobs resume {job} --accept-risk "
-        f"{SOAK_FAILED}`.",
+        hint=f"Roll back with `bdops jobs undo {quote(run.job_id)}`, or continue with "
+        f"`bdops jobs resume {quote(run.job_id)} --accept-risk SOAK_FAILED`.",
         code="SOAK_FAILED",
     )

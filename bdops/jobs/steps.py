@@ -149,11 +149,11 @@ def _roll_back(run: Run, step: Step) -> BdopsError:
         e.message = f"the rollback failed: {e.message}. It began because {failure['message']}"
         raise
     run.note("rolled_back", step=step.id, key=commands.key(run, undoing))
-    job = quote(run.job_id)
     return OperationFailed(
         f"{step.name} was rolled back and is healthy. The change failed: {failure['message']}",
         where=step.name,
-        hint=f"Fix the cause and run `bdops jobs resume {job}`, or undo the whole job with `bdops jobs undo {job}`.",
+        hint=f"Fix the cause and run `bdops jobs resume {quote(run.job_id)}`, or undo the whole job with "
+        f"`bdops jobs undo {quote(run.job_id)}`.",
         code=failure["code"],
     )
 
