@@ -17,11 +17,11 @@ from tests.support.upgrades import outcome
 pytestmark = [pytest.mark.lab("es"), pytest.mark.timeout(900)]
 
 RATE = "indices.recovery.max_bytes_per_sec"
-ZONES = "cluster.routing.allocation.awareness.attributes"
+LIST = "transport.tracer.include"
 EXCLUDE = "cluster.routing.allocation.exclude._name"
 QUEUE = "thread_pool.write.queue_size"
-BEFORE = {"persistent": {RATE: "41mb", ZONES: ["rack"]}, "transient": {RATE: "42mb"}}
-CHANGE = ("es", "settings", "set", f"{RATE}=50mb", f"transient/{RATE}=default", f"{ZONES}=default", "--yes")
+BEFORE = {"persistent": {RATE: "41mb", LIST: ["none"]}, "transient": {RATE: "42mb"}}
+CHANGE = ("es", "settings", "set", f"{RATE}=50mb", f"transient/{RATE}=default", f"{LIST}=default", "--yes")
 
 
 @pytest.fixture(autouse=True)
@@ -111,7 +111,7 @@ def test_an_exported_file_brings_the_settings_back(lab: Lab, bdops: Bdops, tmp_p
     file.write_text(bdops("es", "settings", "export").stdout)
     diff = ("es", "settings", "diff", str(file), "--detailed-exitcode")
     assert bdops(*diff).returncode == 0
-    put_settings(lab, persistent={RATE: "1mb", ZONES: None}, transient={RATE: None})
+    put_settings(lab, persistent={RATE: "1mb", LIST: None}, transient={RATE: None})
     assert bdops(*diff).returncode == 6
     assert bdops("es", "settings", "apply", str(file), "--yes").returncode == 0
     assert cluster_settings(lab) == BEFORE

@@ -32,6 +32,7 @@ _BUILT_IN = {
     f"{_DISK}watermark.high": "90%",
     f"{_DISK}watermark.flood_stage": "95%",
 }
+_LIMITS = ("cluster.routing.allocation.total_shards_per_node", "cluster.routing.allocation.awareness.")
 _IP_FILTERS = ("xpack.security.*.filter.deny", "transport.profiles.*.filter.deny")
 _BREAKERS = ("indices.breaker.total.limit", "network.breaker.inflight_requests.limit")
 _LOWEST_BREAKER_PERCENT = 70
@@ -88,6 +89,8 @@ def _effects(state: EsState, after: ClusterSettings, names: list[str]) -> Iterat
             yield _refusal(WRITES, (name,), harm)
         elif name == ENABLE and value not in ("", "all"):
             yield _refusal(ALLOCATION, (name,), "shards of a failed node or a new index would stay unassigned")
+        elif name.startswith(_LIMITS) and value not in ("", "-1"):
+            yield _refusal(ALLOCATION, (name,), "shards that no node may take stay unassigned, new primaries included")
         elif name.startswith(FILTERS):
             harm = "this moves shards, or ends a drain. `bdops es drain` and `undrain` check that it is safe"
             yield _refusal(ALLOCATION, (name,), harm)

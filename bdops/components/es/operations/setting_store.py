@@ -58,7 +58,7 @@ class EsSettingStore(SettingStore):
             name = split_key(key)[1]
             if not _KEY.fullmatch(name):
                 raise unknown_key(key, self._known())
-            if any_of(FILTERED)(name):
+            if key not in current and any_of(FILTERED)(name):  # It may have a value that the API omits.
                 raise secret_refused(key)
         self._validate(dict.fromkeys(key for key in keys if key not in current))
 
