@@ -26,4 +26,5 @@ def test_the_playbook_brings_a_host_back(optional_lab: Lab, optional_bdops: Bdop
     playbook = str(job_control.ROOT / "playbooks/replace-dead-host.yaml")
     done = optional_bdops("run", playbook, "-e", f"host={host}", "--yes", timeout_s=500)
     assert done.returncode == 0, (done.stdout, done.stderr)
-    assert optional_bdops("kafka", "check", "KAFKA_QUORUM").returncode == 0
+    checks = optional_bdops("kafka", "check", "-o", "json").json["data"]["checks"]
+    assert [check["severity"] for check in checks if check["code"] == "KAFKA_QUORUM"] == ["ok"]

@@ -72,7 +72,8 @@ def test_the_playbook_gives_a_controller_with_an_empty_disk_its_vote(lab: Lab, b
     assert done.returncode == 0, (done.stdout, done.stderr)
     after = directories(bdops)
     assert ({name for name in before if before[name] != after[name]}, len(after)) == ({"node3"}, 3)
-    assert bdops("kafka", "check", "KAFKA_QUORUM").returncode == 0
+    checks = bdops("kafka", "check", "-o", "json").json["data"]["checks"]
+    assert [check["severity"] for check in checks if check["code"] == "KAFKA_QUORUM"] == ["ok"]
     assert bdops("kafka", "can-stop", "node1").returncode == 0
 
 

@@ -23,7 +23,7 @@ def describe_voters(connection: Connection, deadline: float) -> VoterSet:
     response = fetch_quorum(connection, deadline)
     quorum = response.topics[0].partitions[0] if response else None
     if response is None or quorum is None or quorum.leader_id < 0:
-        raise Unreachable("the metadata quorum has no leader", hint="bdops kafka check KAFKA_QUORUM")
+        raise Unreachable("the metadata quorum has no leader", hint="bdops docs KAFKA_QUORUM")
     everyone = [*quorum.current_voters, *quorum.observers]
     # A leader that has removed itself is an observer until it resigns.
     leader = max((r for r in everyone if r.replica_id == quorum.leader_id), key=lambda r: r.last_caught_up_timestamp)
