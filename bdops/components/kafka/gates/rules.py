@@ -23,7 +23,7 @@ RULES: Mapping[str, str] = {
     "KAFKA_VOTERS_CHANGED": "another directory has become the controller's voter since planning",
     "KAFKA_VOTERS_JOINER": "the new voter is not running, or has not caught up with the metadata log",
     "KAFKA_VOTERS_MAJORITY": "the voters in sync are no majority, before or after the change",
-    "KAFKA_VOTERS_NO_SPARE": "the quorum tolerates a failure now, but would not after the change",
+    "KAFKA_VOTERS_NO_SPARE": "the quorum would lose its last spare voter, or keep only one voter",
     "KAFKA_TRANSACTION_ALIVE": "a coordinator knows the transaction and will end it, or not all coordinators respond",
     "KAFKA_TRANSACTION_YOUNG": "the transaction had writes in the last 15 minutes, so its producer may still be "
     "running",

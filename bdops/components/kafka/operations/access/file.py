@@ -59,7 +59,7 @@ def parse_access(data: Mapping[str, Any], where: Where) -> Access:
             return None
         entries = [] if data[name] is None else data[name]
         if not isinstance(entries, list) or not all(isinstance(entry, dict) for entry in entries):
-            hint = f"Run `bdops kafka topics export --{name}` for an example."
+            hint = "Run `bdops kafka topics export --acls --quotas` for an example."
             problems.append(invalid(f"`{name}` must be a list of entries with keys", where((name,)), hint))
             return None
         parsed: dict[str, Any] = {}

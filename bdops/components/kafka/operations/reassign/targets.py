@@ -19,6 +19,7 @@ from bdops.components.kafka.operations.reassign.moves import (
 from bdops.components.kafka.state import KafkaState, split_partition
 from bdops.core.moves import batches
 from bdops.core.plan import EMPTY, GATE, Step, Target, not_undone
+from bdops.core.shell import quote
 from bdops.core.step_arguments import as_json, step_arguments
 from bdops.core.units import format_list, format_size, plural
 from bdops.errors import StateUnknown, UsageError
@@ -167,7 +168,7 @@ def _lost_vote_note(cluster: KafkaView, broker_id: int) -> str:
         return ""
     return (
         f"; it is also a controller, so only {len(quorum.voters) - 1} of {len(quorum.voters)} voters remain. "
-        f"Remove it with `bdops kafka voters remove {broker_id:d}`, unless controller.quorum.voters is set"
+        f"Remove it with `bdops kafka voters remove {quote(str(broker_id))}`, unless controller.quorum.voters is set"
     )
 
 

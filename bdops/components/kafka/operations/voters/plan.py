@@ -14,6 +14,7 @@ from bdops.components.kafka.facts.voters import Listener, ReplicaKey, VoterSet
 from bdops.core.gate import Permission, Reason
 from bdops.core.plan import GATE, Target, not_undone
 from bdops.core.quorum import majority
+from bdops.core.shell import quote
 from bdops.core.step_arguments import as_json
 from bdops.errors import Refused, UsageError
 
@@ -63,7 +64,7 @@ def plan_changes(quorum: VoterSet, names: Mapping[int, str], old: int | None, ne
         if quorum.voter(new.id) not in (None, key, leaving):
             raise UsageError(
                 f"node {label} is a voter with its former metadata directory",
-                hint=f"Move its vote with `bdops kafka voters replace {new.id:d}`.",
+                hint=f"Move its vote with `bdops kafka voters replace {quote(str(new.id))}`.",
             )
         changes.append(Change(joins=True, key=key, listeners=_listeners(quorum, new), label=label))
     if leaving is not None:
@@ -80,7 +81,7 @@ def _joining_key(quorum: VoterSet, node_id: int, names: Mapping[int, str]) -> Re
     if key is None or not key.directory or (key in quorum.keys and quorum.why_not_in_sync(key)):
         raise Refused(
             f"refused, nothing was changed: controller {broker_label(node_id, names)} does not follow the leader",
-            hint="Start it first. Format an empty metadata directory with `--no-initial-controllers`.",
+            hint="Start it first. Only if its disk is new, format that with `--no-initial-controllers`.",
             code="KAFKA_VOTERS_JOINER",
         )
     return key
@@ -138,7 +139,7 @@ def change_obstacles(quorum: VoterSet, changes: Sequence[Change]) -> Iterator[Re
         if min(spare_before, spare_after) < 0:
             when, voters = ("before", before) if spare_before < 0 else ("after", after)
             yield _reason("KAFKA_VOTERS_MAJORITY", change, f"{when} the change, {_describe(quorum, voters, joining)}")
-        elif spare_after == 0 < spare_before and not change.is_swap:
+        elif (spare_after == 0 < spare_before or len(after) == 1) and not change.is_swap:
             harm = f"after the change, {_describe(quorum, after, joining)}: one failure would stop the quorum"
             yield replace(_reason("KAFKA_VOTERS_NO_SPARE", change, harm), acceptable=True)
 

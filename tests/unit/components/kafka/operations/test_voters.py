@@ -96,6 +96,7 @@ def test_an_unknown_voter_or_a_second_directory_is_a_usage_error(old, new) -> No
     ("voters", "old", "new", "expected"),
     [
         (HEALTHY, 3, None, ("NO_SPARE", "refuse")),
+        (BETWEEN, 2, None, ("NO_SPARE", "refuse")),
         (NEW_DISK, 2, None, ("MAJORITY", "refuse")),
         (replace(HEALTHY, closed=frozenset({3})), 2, None, ("MAJORITY", "refuse")),
         (quorum({"1a": 0, "2a": 0, "3a": 900}, {"3b": 0}), 2, None, ("MAJORITY", "refuse")),
