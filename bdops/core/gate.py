@@ -31,7 +31,7 @@ CONTAINER_REMOVED = "CONTAINER_REMOVED"
 CONTAINER_RULES = {
     POD_OPERATOR: "Strimzi or ECK manages the pod, and may restart another pod at the same time",
     POD_NOT_RECREATED: "no StatefulSet recreates the pod under its name after an eviction",
-    POD_NO_VOLUME: "the pod has no persistent volume, so an eviction deletes its data",
+    POD_NO_VOLUME: "the pod has no persistent volume, so the new pod may start without its data",
     CONTAINER_REMOVED: "Docker deletes the container when it stops",
 }
 """The rules for servers in containers, which apply to every system."""

@@ -84,8 +84,8 @@ def resolve_cluster(
     for first, other in shared_services(instance for each in deployments for instance in each.instances):
         problems.add_consequence(
             (*path, "components", other.component),
-            f"{first.name} and {other.name} have the same service, so restarting one would stop both",
-            hint="Give each server its own container, context, pod or command, with {host} or {process} in it.",
+            f"{first.name} and {other.name} share a container, pod or command, so bdops cannot restart only one",
+            hint="Give each server its own container, context, pod or commands, with {host} or {process} in it.",
         )
     origins.layers[name] = {
         "host": (

@@ -130,11 +130,16 @@ def _command_problems(key: str, argv: Sequence[str]) -> Iterator[Problem]:
 
 
 def shared_services(instances: Iterable[Instance]) -> Iterator[tuple[Instance, Instance]]:
-    """Yield the pairs of instances that one local restart would stop together, while the safety check counts one."""
+    """Yield the pairs of instances that one local command would stop together, or could not tell apart.
+
+    With a shared `identity`, the restart of one server would count as the restart of all.
+    """
     seen: dict[tuple[object, ...], Instance] = {}
     for instance in instances:
         if (service := instance.service) and service.runs_here:
-            name = service.pod or service.container or service.restart or service.stop
-            first = seen.setdefault((service.manager, service.context, service.namespace, name), instance)
-            if name and first is not instance:
+            names = filter(None, (service.pod or service.container, service.restart, service.stop, service.identity))
+            firsts = [
+                seen.setdefault((service.manager, service.context, service.namespace, n), instance) for n in names
+            ]
+            if first := next((first for first in firsts if first is not instance), None):
                 yield first, instance

@@ -48,6 +48,8 @@ def settle(run: Run, step: Step, action: str) -> None:
         services.settle_service_action(
             run.pool, run.instances[step.instance], detached_id(run, step, action), timeout_s=timeout_s
         )
+        if action != "restart":  # A stop or a start is safe to repeat, and its old result must not replace a new one.
+            conclude(run, step, action)
 
 
 def _action_timeout_s(run: Run, step: Step, action: str) -> float:

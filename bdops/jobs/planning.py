@@ -203,7 +203,7 @@ class _Draft:
             targets,
             reading.facts,
             mode=options.mode,
-            max_parallel=options.max_parallel,
+            max_parallel=options.max_parallel or _default_parallel(part),
             canary=options.canary,
             accepted=options.accepted,
             first_number=len(self.steps) + 1,
@@ -222,6 +222,15 @@ class _Draft:
 
     def note_skipped(self, results: Sequence[tuple[Step, GateResult]]) -> None:
         self.consequences += (f"a step will be refused: {describe(result.reasons[0])}" for _, result in results)
+
+
+def _default_parallel(part: Part) -> int | None:
+    """Return 1 for pods whose restart holds a cluster-wide override, such as Elasticsearch's limited allocation.
+
+    A pod that waits for its disruption budget would keep the override, so the pod before it might never become ready.
+    """
+    has_pods = any(instance.service and instance.service.manager == "kubernetes" for instance in part.instances)
+    return 1 if has_pods and part.driver.around_outage else None
 
 
 def _service_results(draft: _Draft) -> list[tuple[Step, GateResult]]:

@@ -22,8 +22,13 @@ POLL_S = 1.0
 _STUCK = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "CreateContainerConfigError")
 _KEEP_NAMES = ("StatefulSet", "StrimziPodSet")
 """The controllers that give a new pod the name of the old one."""
-_EPHEMERAL = frozenset({"emptyDir", "ephemeral", "configMap", "secret", "projected", "downwardAPI", "image"})
-"""The kinds of volume that are deleted with their pod, or hold none of its data."""
+_EPHEMERAL = frozenset(
+    {"emptyDir", "ephemeral", "configMap", "secret", "projected", "downwardAPI", "image", "csi", "hostPath"}
+)
+"""The kinds of volume that are deleted with their pod, hold none of its data, or do not follow it to another node.
+
+`csi` is an inline CSI volume, and not a claim.
+"""
 
 Json = Mapping[str, Any]
 
@@ -65,9 +70,9 @@ class Pod(LocalService):
         if not any(owner in _KEEP_NAMES for owner in owners):
             harm = f"its {owners[0]} may not recreate it under this name" if owners else "no controller recreates it"
             yield self._objection(POD_NOT_RECREATED, subject, f"an eviction deletes the pod, and {harm}")
-        mounted = {mount.get("name") for mount in self._container(pod).get("volumeMounts") or ()}
-        if not any(v.get("name") in mounted and _EPHEMERAL.isdisjoint(v) for v in pod["spec"].get("volumes") or ()):
-            harm = "its container mounts no persistent volume, so an eviction deletes all its data"
+        writable = {m.get("name") for m in self._container(pod).get("volumeMounts") or () if not m.get("readOnly")}
+        if not any(v.get("name") in writable and _EPHEMERAL.isdisjoint(v) for v in pod["spec"].get("volumes") or ()):
+            harm = "its container mounts no writable persistent volume, so the new pod may start without its data"
             yield self._objection(POD_NO_VOLUME, subject, harm)
 
     def stop_timeout(self) -> tuple[float, str]:

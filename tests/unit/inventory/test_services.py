@@ -59,7 +59,14 @@ def test_a_wrong_service_is_reported_at_its_key(tmp_path: Path, own: str, key: s
 
 
 @pytest.mark.parametrize(
-    "own", ["manager: docker, container: zk", f"{POD}, pod: zk-0", f"{HERE}, identity: [x, '{{host}}'], restart: [x]"]
+    "own",
+    [
+        "manager: docker, container: zk",
+        f"{POD}, pod: zk-0",
+        f"{HERE}, identity: [x, '{{host}}'], restart: [x]",
+        f"{HERE}, identity: [x, a], restart: [x, '{{host}}']",
+        f"{HERE}, identity: [x, '{{host}}'], restart: [x, '{{host}}'], stop: [x], start: [y, '{{host}}']",
+    ],
 )
 def test_two_servers_cannot_have_one_service(tmp_path: Path, own: str) -> None:
     with pytest.raises(ConfigError, match="prod/zk/a and prod/zk/b"):
@@ -80,8 +87,8 @@ def test_the_braces_of_other_programs_stay(tmp_path: Path, word: str) -> None:
 
 def test_commands_for_a_host_are_not_inherited_by_this_machine(tmp_path: Path) -> None:
     remote = "manager: commands, stop: [halt], start: [boot], pid: [x], sudo: true"
-    assert service(tmp_path, "run_on: here, restart: [x, '{host}'], identity: [y]", remote) == Service(
-        manager="commands", run_on="here", restart=("x", "a"), identity=("y",)
+    assert service(tmp_path, "run_on: here, restart: [x, '{host}'], identity: [y, '{host}']", remote) == Service(
+        manager="commands", run_on="here", restart=("x", "a"), identity=("y", "a")
     )
 
 

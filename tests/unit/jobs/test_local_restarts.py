@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 import json
 import os
+from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
@@ -15,8 +16,11 @@ import pytest
 
 from bdops.core.model import Service, Ssh
 from bdops.errors import ExitCode
+from bdops.jobs.actions import detached_id, perform, settle
+from bdops.jobs.journal import Journal
 from bdops.transport.services import kubernetes
 from bdops.transport.services.actions import process_to_data, read_process
+from bdops.transport.services.local import LocalService
 from bdops.transport.ssh.pool import SshPool
 from tests.support import job_simulation
 from tests.support.containers import install
@@ -86,3 +90,27 @@ def test_a_resume_never_repeats_a_restart(
         if unharmed:
             break
     assert moment > 20
+
+
+def test_a_resume_repeats_a_stop_that_failed_while_the_job_was_dead(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("BDOPS_STATE_DIR", str(tmp_path))
+    (running := tmp_path / "running").touch()
+    identity = ("sh", "-c", '[ ! -e "$0" ] || echo 1', str(running))
+    service = Service(manager="commands", run_on="here", identity=identity, stop=("rm", str(running)), start=("true",))
+    monkeypatch.setattr(
+        job_simulation, "instance_of", lambda name: replace(instance_of(name, Ssh(none=True)), service=service)
+    )
+    world = World(THREE, setting="all")
+    plan = plan_of(world, "stop")
+    step = plan.steps[0]
+    with closing(Journal(tmp_path / "journal")) as journal:
+        run = job_simulation.run_of(world, plan, journal)
+        run.announce(step, "stop")
+        earlier = LocalService(step.name, service).record(detached_id(run, step, "stop"))
+        earlier.start(("false",))
+        earlier.wait(timeout_s=10)
+        settle(run, step, "stop")
+        perform(run, step, "stop", restart=False)
+    assert not running.exists()

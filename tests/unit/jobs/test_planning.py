@@ -108,6 +108,34 @@ def test_no_plan_is_made_if_a_gate_refuses_or_is_unknown() -> None:
         make(Unsure(World(THREE)), "sim/sim/a")
 
 
+@pytest.mark.parametrize(
+    ("manager", "around_outage", "max_parallel", "largest"),
+    [
+        ("kubernetes", {"off": "on"}, None, 1),
+        ("kubernetes", {"off": "on"}, 2, 2),
+        ("kubernetes", {}, None, 2),
+        ("docker", {"off": "on"}, None, 2),
+    ],
+)
+def test_pods_that_share_an_override_restart_one_at_a_time(
+    monkeypatch: pytest.MonkeyPatch, manager: Any, around_outage: dict[str, str], max_parallel: int | None, largest: int
+) -> None:
+    monkeypatch.setattr(SimDriver, "around_outage", around_outage)
+    monkeypatch.setattr(planning, "objections", lambda steps: [()] * len(steps))
+    monkeypatch.setattr(planning, "_processes", lambda *_: {})
+    names = (*THREE, "sim/sim/d", "sim/sim/e")
+    part = Part(
+        component="sim",
+        driver=SimDriver(World(list(names))),
+        instances=tuple(replace(instance_of(name), service=Service(manager=manager)) for name in names),
+        names=names,
+        targets=lambda driver, state, names: driver.targets(state, names, "restart"),
+        verb="restart",
+    )
+    planned = make_plan("sim restart", "sim", [part], NO_HOSTS, Options(max_parallel=max_parallel))
+    assert max(map(len, planned.plan.waves)) == largest
+
+
 class Paused(Unsure):
     """A driver whose first read coincides with a server's pause."""
 

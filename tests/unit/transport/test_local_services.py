@@ -69,6 +69,14 @@ def pod(status: dict[str, Any] = RUNNING, volume: str = "persistentVolumeClaim",
     }
 
 
+def scratch_pod(volume: str, **mount: Any) -> dict[str, Any]:
+    """Return a pod with an emptyDir and one more volume."""
+    scratch = pod(volume="emptyDir")
+    scratch["spec"]["containers"][0]["volumeMounts"].append({"name": "other", **mount})
+    scratch["spec"]["volumes"].append({"name": "other", volume: {}})
+    return scratch
+
+
 def container(status: str, timeout: int | None = None, *, removed: bool = False) -> dict[str, Any]:
     state = {"Status": status, "StartedAt": "2026-12-01T10:00:00.123456789Z", "ExitCode": 1}
     return {"Id": "abc", "State": state, "Config": {"StopTimeout": timeout}, "HostConfig": {"AutoRemove": removed}}
@@ -179,6 +187,10 @@ def test_a_container_keeps_its_own_stop_timeout(tool: Tool) -> None:
         (POD, pod(ownerReferences=None), "restart", ["POD_NOT_RECREATED"]),
         (POD, pod(ownerReferences=[{"kind": "ReplicaSet"}]), "restart", ["POD_NOT_RECREATED"]),
         (POD, pod(volume="emptyDir"), "restart", ["POD_NO_VOLUME"]),
+        (POD, scratch_pod("csi"), "restart", ["POD_NO_VOLUME"]),
+        (POD, scratch_pod("hostPath"), "restart", ["POD_NO_VOLUME"]),
+        (POD, scratch_pod("nfs", readOnly=True), "restart", ["POD_NO_VOLUME"]),
+        (POD, scratch_pod("persistentVolumeClaim"), "restart", []),
         (CONTAINER, container("running", removed=True), "restart", []),
         (CONTAINER, container("running", removed=True), "stop", ["CONTAINER_REMOVED"]),
     ],
