@@ -104,7 +104,7 @@ EXPECTED: dict[str, dict[str, tuple[str, set[str]]]] = {
     "version_skew": {"ZK_VERSION_SKEW": ("warning", {"node1"})},
     "words_not_whitelisted": {"ZK_INTERFACES": ("warning", {"node2"})},
     "standalone": {"ZK_QUORUM": ("warning", set())},
-    "bare": {c.code: ("unknown", set()) for c in COMPONENT.checks if c.code not in OF_HOSTS},
+    "bare": {c.code: ("unknown", set()) for c in COMPONENT.checks if c.code not in OF_HOSTS | OF_SETTINGS},
     "bare_servers": {
         "ZK_QUORUM": ("unknown", {"node1", "node2"}),
         **{code: ("unknown", set()) for code in ("ZK_SYNCED_FOLLOWERS", "ZK_PENDING_SYNCS", "ZK_ZXID_LAG")},
