@@ -7,6 +7,8 @@ releases: ["2.10", "3.0", "3.1", "3.2", "3.3", "3.4", "3.5"]
 paths:
   - {old: ["3.3.1", "3.5"], new: ["3.3", "3.5"], rollback: until-finalize, source: "HDFS-8432; NameNodeLayoutVersion"}
   - {old: ["3.2", "3.2"], new: ["3.2", "3.2"], rollback: until-finalize, source: HDFS Rolling Upgrade}
+  - {old: ["3.1", "3.1"], new: ["3.1", "3.1"], rollback: until-finalize, source: HDFS Rolling Upgrade}
+  - {old: ["3.0", "3.0"], new: ["3.0", "3.0"], rollback: until-finalize, source: HDFS Rolling Upgrade}
   - {old: ["2.10", "2.10"], new: ["2.10", "2.10"], rollback: until-finalize, source: HDFS Rolling Upgrade}
   - {old: ["2.10", "3.3.0"], new: ["3.2.1", "3.5"], rollback: never, source: "HDFS-13596, HDFS-14831"}
 
@@ -36,6 +38,12 @@ rules:
     summary: DataNodes would be newer than a NameNode, whose protocol they may not speak
     advice: Upgrade the NameNodes first, or omit the selector.
     source: HDFS Rolling Upgrade, "Downgrade"
+  HDFS_UPGRADE_SHARED_HOST:
+    severity: critical
+    acceptable: true
+    summary: upgrading a JournalNode may replace the jars of the NameNode on its host, which would then fail to start
+    advice: Upgrade the NameNodes first, or select them too.
+    source: FSImage.recoverTransitionRead
   HDFS_UPGRADE_FEDERATION:
     severity: critical
     summary: the DataNodes also serve a nameservice whose NameNodes are not upgraded
@@ -63,6 +71,11 @@ rules:
     summary: deleting files frees no space until the upgrade is finalized
     advice: Finalize before the disks are full.
     source: BlockPoolSliceStorage.getTrashDirectory
+  HDFS_UPGRADE_SKIPPED:
+    severity: notice
+    summary: dead DataNodes are not upgraded
+    advice: Run the upgrade again when they are back, before or after finalizing.
+    source: HDFS Rolling Upgrade, "Upgrade without Downtime"
   HDFS_UPGRADE_JOURNALNODES:
     severity: notice
     summary: JournalNodes on upgraded hosts keep their version until their next start

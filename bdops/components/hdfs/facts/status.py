@@ -382,6 +382,12 @@ class HdfsView:
         return frozenset(n for n, d in self.datanodes.items() if d.admin_state == "decommissioned")
 
     @cached_property
+    def dead_datanodes(self) -> frozenset[str]:
+        """Return the inventory's DataNodes that the NameNode lists as dead, or does not know."""
+        live = {name for name, record in self.datanodes.items() if record.live}
+        return frozenset() if self.state.datanodes is None else frozenset(self.names_by_role("datanode")) - live
+
+    @cached_property
     def counted_datanodes(self) -> frozenset[str]:
         """Return the DataNodes that are up and whose replicas count."""
         return self.up_datanodes - self.decommissioned

@@ -121,6 +121,9 @@ def finalize_obstacles(view: HdfsView) -> tuple[Reason, ...]:
     if missing := sum(counts.missing for counts in (state.replicated_blocks, state.ec_groups) if counts):
         harm = f"{plural(missing, 'block')} cannot be read, and the rollback data may hold the last replicas"
         reasons.append(refusal(rule="HDFS_MISSING", harm=harm, acceptable=True))
+    if dead := sorted(view.dead_datanodes - view.decommissioned):
+        harm = "it is unknown whether these dead DataNodes are upgraded; they can be upgraded later"
+        reasons.append(refusal(rule="HDFS_UPGRADE_DEAD", objects=tuple(dead), harm=harm, acceptable=True))
     versions = server_versions(view)
     reported = {versions[name] or "unknown" for name in default_servers(view)}
     if len(reported) > 1:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
+from bdops.components.hdfs.collect.server_settings import sample
 from bdops.components.hdfs.facts.nodes import in_rolling_upgrade
 from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations.upgrade.free_space import FreeSpace, measure_free_space
@@ -38,7 +39,9 @@ class Preflight:
             "HDFS_UPGRADE_ORDER": self._namenodes_left_behind,
             "HDFS_UPGRADE_FEDERATION": self._nameservices_left_behind,
             "HDFS_UPGRADE_ALREADY_PREPARED": self._already_prepared,
-            "HDFS_UPGRADE_JAVA": lambda: on_older_java(self.pool, self._pending("namenode"), JAVA_OF_3_5),
+            "HDFS_UPGRADE_JAVA": self._on_old_java,
+            "HDFS_UPGRADE_SHARED_HOST": self._namenodes_beside_journalnodes,
+            "HDFS_UPGRADE_SKIPPED": self._skipped_datanodes,
             "HDFS_UPGRADE_SPACE_LOW": lambda: self._space(below_s=LOW_SPACE_S),
             "HDFS_UPGRADE_SPACE": self._space,
             "HDFS_UPGRADE_JOURNALNODES": self._journalnodes_left_behind,
@@ -77,6 +80,23 @@ class Preflight:
         for name, node in self.view.namenodes.items() if self._pending("datanode") else ():
             if name not in self.upgrade.pending and not matches(node.version, self.upgrade.to):
                 yield Concern(name, f"runs {node.version or 'an unknown version'}, and is not selected")
+
+    def _namenodes_beside_journalnodes(self) -> Iterator[Concern]:
+        hosts = {journalnode.host.name for journalnode in self._pending("journalnode")}
+        for name, node in self.view.namenodes.items():
+            is_old = name not in self.upgrade.pending and not matches(node.version, self.upgrade.to)
+            if is_old and self.view.by_name[name].host in hosts:
+                yield Concern(name, f"runs {node.version or 'an unknown version'}, and is not selected")
+
+    def _skipped_datanodes(self) -> Iterator[Concern]:
+        skipped = self.view.dead_datanodes - self.view.decommissioned - self.upgrade.versions.keys()
+        return (Concern(name, "dead") for name in sorted(skipped))
+
+    def _on_old_java(self) -> Iterator[Concern]:
+        """Read one server on each master's host, and on the hosts of the DataNodes that checks compare."""
+        pending = set(self.upgrade.pending)
+        by_host = {i.host.name: i for i in reversed(sample(self.deployment)) if i.name in pending}
+        return on_older_java(self.pool, list(by_host.values()) or self._pending("datanode")[:1], JAVA_OF_3_5)
 
     def _nameservices_left_behind(self) -> Iterator[Concern]:
         for other in self.view.state.beside if self._pending("datanode") else ():

@@ -49,8 +49,8 @@ def server_versions(view: HdfsView) -> dict[str, str | None]:
 
 
 def default_servers(view: HdfsView) -> list[str]:
-    """Return the NameNodes and the DataNodes, without those that were decommissioned and stopped."""
-    removed = view.decommissioned - view.up_datanodes
+    """Return the NameNodes and the DataNodes, without the dead ones. A large cluster always has some."""
+    removed = view.dead_datanodes | (view.decommissioned - view.up_datanodes)
     return [name for name in (*view.names_by_role("namenode"), *view.names_by_role("datanode")) if name not in removed]
 
 

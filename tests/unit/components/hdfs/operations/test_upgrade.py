@@ -12,7 +12,7 @@ from bdops.components.hdfs.facts.status import HdfsView
 from bdops.components.hdfs.operations.driver import HdfsDriver
 from bdops.components.hdfs.operations.upgrade.actions import finalize_obstacles
 from bdops.components.hdfs.operations.upgrade.free_space import FreeSpace
-from bdops.components.hdfs.operations.upgrade.upgrader import PREPARE, HdfsUpgrader
+from bdops.components.hdfs.operations.upgrade.upgrader import FINALIZE, PREPARE, HdfsUpgrader
 from bdops.components.hdfs.state import DataNodeProbe, HdfsState, RollingUpgrade
 from bdops.core.gate import evaluate
 from bdops.core.model import Service
@@ -22,6 +22,7 @@ from bdops.snapshots.planning import RequestInfo
 from bdops.transport.ssh.pool import SshPool
 from bdops.upgrades.actions import VERIFY_VERSION
 from bdops.upgrades.catalog import read_catalog
+from bdops.upgrades.planning import plan_finalization
 from tests.support.hdfs.states import datanode, deployment_of, healthy, with_datanode, with_namenodes
 
 SERVICE = Service(start_upgraded=("start-upgraded",))
@@ -132,9 +133,23 @@ def test_a_datanode_that_a_finalized_upgrade_left_behind_opens_no_new_one() -> N
     assert upgrader(state).preparations(state, upgrader(state).upgrade(state, "3.5", None)) == ()
 
 
+def test_journalnodes_are_not_upgraded_under_an_old_namenode() -> None:
+    journalnodes = [f"prod/hdfs/node{n}/journalnode" for n in (1, 2, 3)]
+    assert concerns(running("3.3.6"), journalnodes) == {"HDFS_UPGRADE_SHARED_HOST": [NN1, NN2]}
+    assert concerns(running("3.3.6"), journalnodes[2:]) == concerns(running("3.5.0"), journalnodes) == {}
+
+
+def test_a_dead_datanode_is_skipped_and_finalize_can_accept_it() -> None:
+    state = with_datanode(running("3.5.0", rolling_upgrade=OPEN), 4, live=False)
+    assert concerns(state)["HDFS_UPGRADE_SKIPPED"] == [datanode(4)]
+    done = with_datanode(running("3.5.0", "3.5.0", rolling_upgrade=OPEN), 4, live=False, version="3.3.6")
+    assert [target.acts for target in plan_finalization(upgrader(done), done)] == [(FINALIZE,)]
+    assert [(r.rule, r.acceptable) for r in finalize_obstacles(HdfsView(done))] == [("HDFS_UPGRADE_DEAD", True)]
+
+
 def test_a_stopped_datanode_has_no_version_and_counts_unless_it_is_decommissioned() -> None:
     probe = DataNodeProbe(instance=datanode(4), error="refused", error_kind="not_running")
-    state = with_datanode(running("3.5.0", datanode_probes=(probe,)), 4, live=False)
+    state = with_datanode(running("3.5.0", datanode_probes=(probe,)), 4, contact_age_s=60)
     assert upgrader(state).upgrade(state, "3.5", None).versions[datanode(4)] is None
     removed = with_datanode(state, 4, admin_state="decommissioned")
     assert datanode(4) not in upgrader(removed).default_servers(removed)
@@ -176,7 +191,13 @@ def test_namenodes_are_not_downgraded_below_their_datanodes() -> None:
 
 @pytest.mark.parametrize(
     ("old", "new", "rollback"),
-    [("3.3.6", "3.5", "until-finalize"), ("3.2.4", "3.3", "never"), ("2.10.2", "3.4", "never"), ("2.9.2", "3.3", None)],
+    [
+        ("3.3.6", "3.5", "until-finalize"),
+        ("3.1.1", "3.1.4", "until-finalize"),
+        ("3.2.4", "3.3", "never"),
+        ("2.10.2", "3.4", "never"),
+        ("2.9.2", "3.3", None),
+    ],
 )
 def test_a_downgrade_is_offered_only_to_a_release_that_reads_the_new_files(
     old: str, new: str, rollback: str | None
