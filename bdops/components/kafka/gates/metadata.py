@@ -34,7 +34,7 @@ def lost_metadata_obstacles(cluster: KafkaView, alive: frozenset[str]) -> Iterat
             rule="KAFKA_METADATA_LOST",
             object=", ".join(sorted(map(short_name, apart))),
             harm="it follows other controllers that do not know the topics, and a broker that joins them loses "
-            "its data. Run `bdops kafka check KAFKA_UPGRADE_UNFINISHED` first",
+            "its data. Run `bdops docs KAFKA_UPGRADE_UNFINISHED` first",
             verdict=Permission.WAIT,
             instances=affected,
             acceptable=True,
@@ -44,7 +44,7 @@ def lost_metadata_obstacles(cluster: KafkaView, alive: frozenset[str]) -> Iterat
             rule="KAFKA_METADATA_LOST",
             object="the topics",
             harm="the cluster has lost their metadata, and a restarted broker may discard their logs. Run "
-            "`bdops kafka check KAFKA_LOG_LEFT` first",
+            "`bdops docs KAFKA_LOG_LEFT` first",
             verdict=Permission.REFUSE,
             instances=alive,
             acceptable=True,

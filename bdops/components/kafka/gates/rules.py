@@ -13,6 +13,7 @@ RULES: Mapping[str, str] = {
     "KAFKA_TOPIC_KEYS": "a compacted topic gets more partitions, so old values of a key remain in another partition",
     "KAFKA_TOPIC_IN_USE": "the topic to delete has readers or writes from the last hour, or this is unknown",
     "KAFKA_SETTINGS_LOCKOUT": "a TLS or SASL setting, or a lower connection limit, may reject clients and bdops",
+    "KAFKA_SETTINGS_VOTERS": "a rollout of controller.quorum.voters can give the quorum two majorities",
     "KAFKA_SETTINGS_UNVERIFIED": "a broker does not respond, so a change of settings cannot be evaluated or read back "
     "there",
     "KAFKA_ACL_OWN_USER": "a change of ACLs takes a permission from bdops' own user",

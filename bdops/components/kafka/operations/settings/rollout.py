@@ -9,10 +9,11 @@ from bdops.components.kafka.operations.settings import inherited
 from bdops.components.kafka.operations.settings.steps import Nodes
 from bdops.components.kafka.operations.settings.store import TIMEOUT_S, describe_brokers, new_deadline, unverified
 from bdops.components.kafka.snapshots.collect import opened_brokers
-from bdops.core.gate import Reason
+from bdops.core.gate import Permission, Reason
 from bdops.core.loss import Loss
 from bdops.plugin.server_settings import Rollout
 
+_VOTERS = "controller.quorum.voters"
 _OFFSETS_RETENTION = "offsets.retention.minutes"
 _RISKY_KEYS = inherited.RISKY_KEYS | {_OFFSETS_RETENTION}
 
@@ -28,7 +29,17 @@ def listener_keys(rollout: Rollout) -> list[str]:
 
 def refusals(rollout: Rollout) -> list[Reason]:
     """Return the reasons against a rollout."""
-    return [] if _RISKY_KEYS.isdisjoint(rollout.changes) else _evaluate(rollout)[0]
+    reasons = [] if _RISKY_KEYS.isdisjoint(rollout.changes) else _evaluate(rollout)[0]
+    return [*voter_changes(rollout.changes), *reasons]
+
+
+def voter_changes(changes: Mapping[str, str | None]) -> list[Reason]:
+    """Return the reason against a new list of static voters."""
+    if changes.get(_VOTERS) is None:
+        return []
+    harm = "controllers with different lists of voters can form two majorities; use `bdops kafka voters`"
+    rule = "KAFKA_SETTINGS_VOTERS"
+    return [Reason(rule=rule, verdict=Permission.REFUSE, objects=(_VOTERS,), harm=harm, acceptable=True)]
 
 
 def losses(rollout: Rollout) -> list[Loss]:

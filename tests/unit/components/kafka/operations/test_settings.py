@@ -12,7 +12,7 @@ from bdops.components.kafka.collect.server_settings import SUPPORT, running_sett
 from bdops.components.kafka.facts.configs import ConfigEntry, Configs, Listener, listeners, resolve, with_values
 from bdops.components.kafka.operations.settings import inherited
 from bdops.components.kafka.operations.settings.reload_tls import keystore_paths
-from bdops.components.kafka.operations.settings.rollout import expired_offsets
+from bdops.components.kafka.operations.settings.rollout import expired_offsets, voter_changes
 from bdops.components.kafka.operations.settings.steps import split_into_steps
 from bdops.components.kafka.operations.settings.store import is_in_effect, lockouts, require_dynamic
 from bdops.components.kafka.state import Partition, Topic
@@ -201,6 +201,11 @@ def test_a_shorter_value_in_the_file_keeps_less_unless_a_dynamic_one_hides_it() 
 def test_a_shorter_retention_of_offsets_is_a_loss(minutes: str | None, count: int) -> None:
     after = with_values(BROKER, "static", {"offsets.retention.minutes": minutes})
     assert len(expired_offsets({"node1": BROKER}, {"node1": after})) == count
+
+
+def test_a_rollout_of_other_static_voters_is_refused() -> None:
+    assert [r.rule for r in voter_changes({"controller.quorum.voters": "1@a:9093"})] == ["KAFKA_SETTINGS_VOTERS"]
+    assert voter_changes({THREADS: "4"}) == []
 
 
 def test_listeners_are_reached_at_their_own_address_unless_that_is_local() -> None:
