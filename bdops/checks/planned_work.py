@@ -68,12 +68,12 @@ def mute_planned_work(
 ) -> tuple[CheckResult, ...]:
     """Mute the findings that running jobs explain, as a mute in the inventory would.
 
-    The critical findings of the checks in `never` are never muted, whoever has caused them.
+    The critical findings of the checks and cause IDs in `never` are never muted, whoever has caused them.
     """
     current = [job for job in jobs if now < job.until]
 
     def planned(result: CheckResult, finding: Finding) -> MutedFinding | None:
-        if finding.severity is Severity.CRITICAL and result.code in never:
+        if finding.severity is Severity.CRITICAL and (result.code in never or finding.cause in never):
             return None
         job = next((j for j in current if j.explains(result.subject, finding)), None)
         return MutedFinding(finding=finding, reason=job.reason, until=job.until) if job else None

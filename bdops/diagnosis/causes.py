@@ -130,7 +130,7 @@ class Causation:
     defers_to: Mapping[str, str] = field(default_factory=dict)
     """By the cause ID of a result, even an UNKNOWN one, the check of the same subject that explains it."""
     never_planned: frozenset[str] = frozenset()
-    """Checks whose critical findings a job never mutes: failing clients, and faults that a stop cannot cause."""
+    """Checks and cause IDs whose critical findings a job never mutes: outages, and faults that no stop causes."""
     unseen: Mapping[str, str] = field(default_factory=dict)
     """By component, a note on what its checks do not cover."""
 

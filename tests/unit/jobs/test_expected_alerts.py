@@ -9,6 +9,7 @@ import pytest
 
 from bdops.checks.model import CheckResult, Finding, Severity
 from bdops.checks.planned_work import mute_planned_work
+from bdops.components.hdfs.checks.causation import EC_GROUPS_LOST
 from bdops.core.plan import EMPTY, Plan, Step
 from bdops.jobs.expected_alerts import ACTION_GRACE, HOST_GRACE, REMOVAL_GRACE, expected_alerts, removals
 from bdops.jobs.state import JobState, replay
@@ -71,9 +72,19 @@ def test_an_outage_is_an_alarm_even_if_the_job_has_caused_it(code: str) -> None:
     alerts = expected_alerts("job1", PLAN, replay(BEGUN))
     assert alerts is not None
     system = component(code.partition("_")[0].lower())
-    assert system.causation.never_planned <= {check.code for check in system.checks}
+    assert system.causation.never_planned - {EC_GROUPS_LOST} <= {check.code for check in system.checks}
     outage = replace(under_replicated((NODE3,)), code=code)
     assert mute_planned_work([outage], [alerts], NOW, system.causation.never_planned) == (outage,)
+
+
+@pytest.mark.parametrize(("cause", "expected"), [(None, Severity.OK), (EC_GROUPS_LOST, Severity.CRITICAL)])
+def test_erasure_coded_groups_are_an_alarm_only_if_they_are_lost(cause: str | None, expected: Severity) -> None:
+    alerts = expected_alerts("job1", PLAN, replay(BEGUN))
+    assert alerts is not None
+    finding = Finding("/data/archive", Severity.CRITICAL, "2 of 3 units", (NODE3,), cause=cause)
+    result = replace(under_replicated(), code="HDFS_EC_GROUPS", objects=(finding,))
+    (muted,) = mute_planned_work([result], [alerts], NOW, component("hdfs").causation.never_planned)
+    assert muted.severity is expected
 
 
 def test_a_maintained_host_is_expected_down_from_its_stop_until_its_start() -> None:

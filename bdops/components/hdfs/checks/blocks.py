@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from bdops.checks.advice import Advice
 from bdops.checks.model import Check, Finding, Limits, Severity, Threshold, Verdict, worst
+from bdops.components.hdfs.checks.causation import EC_GROUPS_LOST
 from bdops.components.hdfs.checks.common import (
     blamed_per_file,
     unknown_in_safe_mode,
@@ -119,10 +121,11 @@ def check_ec_groups(state: HdfsState, limits: Limits) -> Verdict:
     if severity is Severity.CRITICAL and not groups.missing and _is_only_leaving(state, striped=True):
         severity = Severity.WARNING
     damaged = degraded_blocks(state, striped=True) if groups.missing or groups.low_redundancy or groups.corrupt else []
+    findings = _findings_by_file(state, damaged, severity, suspect_datanodes(state))
     return Verdict(
         f"erasure-coded groups: {groups.missing} lost, {groups.low_redundancy} with too few units, "
         f"{groups.corrupt} with a corrupt unit",
-        _findings_by_file(state, damaged, severity, suspect_datanodes(state)),
+        tuple(replace(finding, cause=EC_GROUPS_LOST) for finding in findings) if groups.missing else findings,
         tuple(limits[name].metric(count, f"ec_{name}") for name, count in counts.items()),
         severity=severity,
         advice=[diagnose_ec_groups(state)],

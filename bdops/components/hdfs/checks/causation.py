@@ -6,6 +6,9 @@ from bdops.checks.outage import Outage
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, NameNodeState, ZkfcState
 from bdops.diagnosis.causes import Causation, Tier
 
+EC_GROUPS_LOST = "hdfs.ec_groups.lost"
+"""The cause of findings while groups are unreadable. A group without parity is critical too, but still readable."""
+
 CAUSATION = Causation(
     tiers={
         Tier.RESOURCES: ("HDFS_DATANODE_FULL", "HDFS_CAPACITY", "HDFS_NAMENODE_HEAP"),
@@ -76,7 +79,7 @@ CAUSATION = Causation(
     never_planned=frozenset(
         {
             "HDFS_MISSING_BLOCKS",
-            "HDFS_EC_GROUPS",
+            EC_GROUPS_LOST,
             "HDFS_JOURNAL_QUORUM",
             "HDFS_ACTIVE_NAMENODE",
             "HDFS_SAFE_MODE",
