@@ -24,6 +24,7 @@ SECTIONS = (
     ("ssh", "SshDoc", "below `ssh` of a cluster or host"),
     ("Kerberos", "Kerberos", "below `ssh.kerberos`"),
     ("service", "ServiceDoc", "below `service` of a cluster, host, component, role or instance"),
+    ("hooks", "HooksDoc", "below `hooks` of a cluster or component"),
     ("A check", "CheckDoc", "below `checks.CODE` of a cluster or component"),
     ("A limit", "LimitsDoc", "below `limits.NAME` of a check"),
     ("A mute", "MuteDoc", "in the list `mutes` of a cluster or component"),
