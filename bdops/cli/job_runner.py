@@ -29,6 +29,7 @@ from bdops.jobs.unfinished import close_replaced, replaced_by, unfinished_jobs
 from bdops.render.jobs import JobProgress
 from bdops.render.plans import plan_report
 from bdops.storage.directories import state_dir
+from bdops.upgrades.actions import recheck_rollback
 
 if TYPE_CHECKING:
     from bdops.cli.session import Session
@@ -165,6 +166,7 @@ def run_and_report(session: Session, job: Job, site: Site, limits: Limits, *, re
 
     listener = Listener(event=event, waiting=progress.waiting, say=progress.say)
     try:
+        recheck_rollback(site.drivers, [step for step in plan.steps if step.id not in done])
         outcome = run_job(job, site, listener, limits, store())
     except BdopsError as e:
         if not job.discard_unstarted():

@@ -74,6 +74,17 @@ def with_command(target: Target, command: RestartCommand) -> Target:
     )
 
 
+def with_canaries(targets: Sequence[Target]) -> list[Target]:
+    """Give the first restart of each role a wave of its own, because a command may be wrong for only one role."""
+    ordered = sorted(targets, key=lambda target: target.rank)
+    firsts: dict[str, str] = {}
+    for target in (target for target in ordered if COMMAND in target.args):
+        firsts.setdefault(target.role, target.name)
+    # Each rank is split into one part for each canary, and a last one for the others.
+    parts = {name: part for part, name in enumerate(firsts.values())}
+    return [replace(t, rank=t.rank * (len(parts) + 1) + parts.get(t.name, len(parts))) for t in ordered]
+
+
 def command_of(step: Step | Target) -> RestartCommand | None:
     """Return a step's command, or None if it has none."""
     return step_arguments(step, _Arguments).restart_command if COMMAND in step.args else None

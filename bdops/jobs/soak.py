@@ -10,6 +10,7 @@ from typing import Any
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.model import Deployment
 from bdops.core.plan import SOAK, SOAK_FAILED, Plan, Step
+from bdops.core.restart_command import command_of
 from bdops.core.shell import quote
 from bdops.core.step_arguments import as_json, step_arguments
 from bdops.core.timeouts import collection_timeout
@@ -116,10 +117,12 @@ def _wait(context: Context, seconds: float) -> None:
 
 
 def _failure(run: Run, step: Step, problems: list[str]) -> OperationFailed:
+    job = quote(run.job_id)
+    can_undo = all(command.undo for command in map(command_of, run.plan.steps) if command)
+    first = f"Roll back with `bdops jobs undo {job}`" if can_undo else "Fix the cause and resume"
     return OperationFailed(
         f"the cluster became worse during the soak: {format_list(problems, 3)}",
         where=f"{run.plan.cluster}/{step.component}",
-        hint=f"Roll back with `bdops jobs undo {quote(run.job_id)}`, or continue with "
-        f"`bdops jobs resume {quote(run.job_id)} --accept-risk SOAK_FAILED`.",
+        hint=f"{first}, or continue with `bdops jobs resume {job} --accept-risk SOAK_FAILED`.",
         code="SOAK_FAILED",
     )

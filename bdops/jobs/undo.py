@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from bdops.core.plan import COMMAND, FINISHED, Plan, Step, Target, not_undone
-from bdops.core.restart_command import RUN, command_of, with_command
+from bdops.core.restart_command import RUN, command_of, with_canaries, with_command
 from bdops.core.timeouts import collection_timeout
 from bdops.jobs.launch import Site
 from bdops.jobs.planning import READ_TIMEOUT_S, Part, Targets
@@ -55,7 +55,7 @@ def _restarts_in_reverse(plan: Plan, steps: Mapping[str, Step]) -> Targets:
                 rank = -len(plan.waves) if target.instance in down else -wave_of[target.instance]
                 target = with_command(replace(target, rank=rank, args={**step.args, **target.args}), command.inverse())
             restarts.append(target)
-        return restarts
+        return with_canaries(restarts)
 
     return targets
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -13,7 +14,7 @@ from bdops.core.plan import Step
 from bdops.core.step_arguments import step_arguments
 from bdops.errors import ExitCode, OperationFailed, Refused
 from bdops.plugin.driver import DONE, Action, ActionContext, ActionTable, Progress, pending
-from bdops.upgrades.versions import matches
+from bdops.upgrades.versions import is_older, matches
 
 if TYPE_CHECKING:
     from bdops.upgrades.upgrader import Upgrader
@@ -25,6 +26,8 @@ VERIFY_VERSION = "verify-version"
 VERIFY_OLD_VERSION = "verify-old-version"
 """Require the server to report its old version after a rollback."""
 
+FRESH_FOR_S = 60.0
+"""A preflight that is this recent is not repeated."""
 REPORT_WITHIN_S = 30.0
 """How long a healthy server may take to report any version."""
 
@@ -40,6 +43,7 @@ class PreflightArgs:
 
     upgrade_to: str
     selected: tuple[str, ...] | None
+    checked_at: datetime | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,8 +78,20 @@ def is_upgrade(step: Step) -> bool:
 
 def require_rollback(upgrader: Upgrader[Any], state: Any, steps: Sequence[Step]) -> None:
     """Implement `Driver.require_undoable`: raise Refused if an upgraded server cannot return to its old version."""
-    upgraded = dict.fromkeys(step_arguments(step, UpgradeArgs) for step in steps if is_upgrade(step))
-    for args in upgraded:
+    changes = {
+        step.instance or "": step_arguments(step, UpgradeArgs)
+        for step in steps
+        if is_upgrade(step) or VERIFY_OLD_VERSION in step.acts
+    }
+    running = upgrader.versions(state) if changes else {}
+    for name, args in changes.items():
+        if (version := running.get(name)) and is_older(args.upgrade_to, version):
+            raise Refused(
+                f"{name} has since been upgraded from {args.upgrade_to} to {version}, so no server was stopped",
+                hint="Undo the later upgrade first.",
+                code="UPGRADE_NO_ROLLBACK",
+            )
+    for args in dict.fromkeys(changes.values()):
         old = args.upgrade_from
         if why := args.no_rollback or (old and upgrader.rollback_obstacle(state, old)):
             raise Refused(
@@ -83,6 +99,13 @@ def require_rollback(upgrader: Upgrader[Any], state: Any, steps: Sequence[Step])
                 hint=_manual_hint(upgrader.manual_rollback(state)),
                 code="UPGRADE_NO_ROLLBACK",
             )
+
+
+def recheck_rollback(drivers: Mapping[str, Any], remaining: Sequence[Step]) -> None:
+    """Raise Refused before an undo job runs, if its upgrade was finalized while the job was paused or saved."""
+    if steps := [step for step in remaining if VERIFY_OLD_VERSION in step.acts]:
+        upgrader = drivers[steps[0].component].upgrader()
+        require_rollback(upgrader, upgrader.read(), steps)
 
 
 def _manual_hint(steps: Sequence[str]) -> str:
@@ -96,6 +119,8 @@ def _repeat_preflight(upgrader: Upgrader[Any], step: Step, context: ActionContex
     from bdops.upgrades.preflight import preflight, require_passed
 
     args = step_arguments(step, PreflightArgs)
+    if args.checked_at and 0 <= (datetime.now(UTC) - args.checked_at).total_seconds() < FRESH_FOR_S:
+        return
     state = upgrader.read()
     results = preflight(upgrader, state, upgrader.upgrade(state, args.upgrade_to, args.selected))
     require_passed(results, upgrader.catalog(state), [r.code for r in results if context.accepts(r.code)])

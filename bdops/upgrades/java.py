@@ -42,6 +42,8 @@ def _read_java(pool: SshPool, instance: Instance) -> int:
     process = read_process(pool, instance).process
     if process is None:
         raise StateUnknown("its process was not found")
+    if process.pid is None:
+        raise StateUnknown("its process is not visible on the host")
     done = pool.run(instance.host, ("sh", "-c", _SCRIPT, "sh", str(process.pid)), timeout_s=request_timeout(TIMEOUT_S))
     if (java := parse_java_release(done.stdout)) is None:
         raise StateUnknown(f"the Java installation of process {process.pid} cannot be read")

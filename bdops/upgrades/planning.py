@@ -9,7 +9,7 @@ from typing import Any
 from bdops.checks.model import CheckResult, Severity
 from bdops.core.model import Instance
 from bdops.core.plan import Plan, Target
-from bdops.core.restart_command import RestartCommand, command_of, shell_command, with_command
+from bdops.core.restart_command import RestartCommand, command_of, shell_command, with_canaries, with_command
 from bdops.core.step_arguments import as_json, step_arguments
 from bdops.core.units import format_list, plural
 from bdops.errors import Refused
@@ -71,12 +71,12 @@ def plan_upgrade(
     if final and restarts:
         first = min((t for t in restarts if VERIFY_VERSION in t.acts), key=lambda target: target.rank)
         restarts[restarts.index(first)] = replace(first, note=f"{first.note}; {_LAST_CHANCE}")
-    args = as_json(PreflightArgs(upgrade_to=upgrade.to, selected=request.selected))
+    args = as_json(PreflightArgs(upgrade_to=upgrade.to, selected=request.selected, checked_at=request.info.at))
     recheck = Target(name="preflight", acts=(PREFLIGHT,), note=f"to {upgrade.to}", args=args)
     first_steps = (recheck, *snapshots, *upgrader.preparations(state, upgrade))
     return UpgradePlan(
         preparations=tuple(replace(target, rank=rank) for rank, target in enumerate(first_steps)),
-        restarts=tuple(restarts),
+        restarts=tuple(with_canaries(restarts)),
         notes=(
             *_skipped_notes(upgrade),
             *_preflight_notes(results),

@@ -63,6 +63,7 @@ class Timing:
 
 def timed_upgrade(lab: Lab, bdops: Bdops, argv: Sequence[str]) -> Timing:
     """Run an upgrade that must succeed, and print its timing."""
+    bdops("--version")  # The first command starts the tests' fork server.
     began = time.monotonic()
     done = bdops(*argv, timeout_s=UPGRADE_S)
     seconds = time.monotonic() - began

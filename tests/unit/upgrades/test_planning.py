@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -13,14 +14,14 @@ from bdops.checks.model import Severity
 from bdops.components.zk.operations.driver import ZkDriver
 from bdops.components.zk.state import ZkState
 from bdops.core.gate import GateFacts
-from bdops.core.plan import Plan, Step, steps_in_waves
-from bdops.core.restart_command import command_of, rollback_step
+from bdops.core.plan import Plan, Step, Target, steps_in_waves
+from bdops.core.restart_command import RestartCommand, command_of, rollback_step, with_canaries, with_command
 from bdops.errors import Refused, Unreachable
 from bdops.inventory.load import load_inventory
 from bdops.registry import settings
 from bdops.snapshots.planning import RequestInfo
 from bdops.transport.ssh.pool import SshPool
-from bdops.upgrades.actions import PREFLIGHT, VERIFY_OLD_VERSION, VERIFY_VERSION, require_rollback
+from bdops.upgrades.actions import PREFLIGHT, VERIFY_OLD_VERSION, VERIFY_VERSION, recheck_rollback, require_rollback
 from bdops.upgrades.planning import UpgradePlan, UpgradeRequest, is_same_upgrade, plan_finalization, plan_upgrade
 from bdops.upgrades.preflight import preflight, require_passed, restart_result
 from bdops.upgrades.status import status_report
@@ -170,6 +171,29 @@ def test_a_path_without_a_rollback_refuses_both_kinds_of_undo(ensemble: Ensemble
     assert caught.value.code == "UPGRADE_NO_ROLLBACK"
     require_rollback(ensemble.upgrader, ANCIENT, steps[:2])
     require_rollback(ensemble.upgrader, OLD, steps_of(ensemble.plan(OLD)))
+
+
+def test_an_upgrade_is_not_undone_after_a_later_one(ensemble: Ensemble) -> None:
+    steps = steps_of(ensemble.plan(running("3.4.13", "3.4.13", "3.4.13"), to="3.4.14", undo="true"))
+    require_rollback(ensemble.upgrader, ANCIENT, steps)
+    later = running("3.5.10", "3.4.14", "3.4.14")
+    with pytest.raises(Refused):
+        require_rollback(ensemble.upgrader, later, steps)
+
+    ensemble.upgrader.read = lambda: later
+    drivers = {"zk": SimpleNamespace(upgrader=lambda: ensemble.upgrader)}
+    recheck_rollback(drivers, steps)
+    with pytest.raises(Refused) as caught:
+        recheck_rollback(drivers, [rollback_step(step) for step in steps[2:]])
+    assert caught.value.code == "UPGRADE_NO_ROLLBACK"
+
+
+def test_the_first_server_of_each_role_restarts_alone() -> None:
+    ranks = {"a1": 0, "a2": 0, "a3": 0, "b1": 0, "b2": 1, "c1": 1, "c2": 1}
+    targets = [Target(name=n, instance=n, role=n[0], rank=rank, acts=("restart",)) for n, rank in ranks.items()]
+    commanded = with_canaries([with_command(target, RestartCommand(run=("true",))) for target in targets])
+    waves = steps_in_waves("zk", commanded, GateFacts(names=frozenset(ranks)))
+    assert [[step.name for step in wave] for wave in waves] == [["a1"], ["b1"], ["a2", "a3"], ["c1"], ["b2", "c2"]]
 
 
 @pytest.mark.parametrize("other", [{"to": "3.9.4"}, {"run": "true"}, {"undo": "true"}, {"selected": (name_of(2),)}])
