@@ -113,7 +113,7 @@ def _setting(value: str, resource: str) -> Setting:
 
 
 def _read_server(instance: Instance, timeout_s: float) -> Running:
-    with connections.web(instance, timeout_s=min(timeout_s, request_timeout(CONF_S))) as web:
+    with connections.web(instance, timeout_s=min(timeout_s, request_timeout(max(CONF_S, timeout_s / 2)))) as web:
         return running_settings(web.properties())
 
 
