@@ -122,7 +122,7 @@ def test_an_upgrade_under_load_loses_no_write(optional_lab: Lab, optional_bdops:
         order, job = restarted(optional_lab), job_control.job_folders(optional_lab)[0].name
         assert status(optional_bdops)[0] == "not finalized"
         succeed(optional_bdops, *FINALIZE)
-    print(json.dumps(report))
+    print(json.dumps({**report, "violations": report["violations"][:3]}))
     assert order[:4] == [f"{host}/{role}" for host in (standby, active) for role in ("namenode", "zkfc")]
     restarts = job_control.restarts(optional_lab, "hdfs", before)
     assert restarts == {name: int(not name.endswith("journalnode")) for name in restarts}

@@ -106,6 +106,9 @@ class HdfsUpgrader(Upgrader[HdfsState]):
         namenodes = [name for name in upgrade.pending if name in view.namenodes]
         controllers = [zkfc for name in namenodes if (zkfc := view.partner(name, "zkfc"))]
         targets = restart.targets(view, [*upgrade.pending, *controllers], "restart", restart.UPGRADE_RANKS)
+        if len(view.counted_datanodes) <= restart.FEW_DATANODES:
+            # One at a time: with a whole rack down, a writer that has synced may find no third DataNode, and fail.
+            targets = tuple(replace(target, rank=rank) for rank, target in enumerate(targets))
         return [replace(target, args={**target.args, EXEMPT: ["HDFS_ROLLING_UPGRADE"]}) for target in targets]
 
     def starts_upgraded(self, instance: Instance) -> bool:

@@ -23,7 +23,7 @@ from bdops.transport.ssh.pool import SshPool
 from bdops.upgrades.actions import VERIFY_VERSION
 from bdops.upgrades.catalog import read_catalog
 from bdops.upgrades.planning import plan_finalization
-from tests.support.hdfs.states import datanode, deployment_of, healthy, with_datanode, with_namenodes
+from tests.support.hdfs.states import cluster, datanode, deployment_of, healthy, with_datanode, with_namenodes
 
 SERVICE = Service(start_upgraded=("start-upgraded",))
 QUERYING = {"HDFS_UPGRADE_JAVA", "HDFS_UPGRADE_SPACE", "HDFS_UPGRADE_SPACE_LOW"}
@@ -104,6 +104,13 @@ def test_the_standby_is_the_canary_and_each_controller_follows_its_namenode() ->
         *("node2/namenode", "node2/zkfc", "node1/namenode", "node1/zkfc"),
         *(f"node{n}/datanode" for n in (1, 2, 3, 4)),
     ]
+
+
+@pytest.mark.parametrize(("count", "ranks"), [(4, 4), (11, 1)])
+def test_few_datanodes_are_upgraded_one_at_a_time(count: int, ranks: int) -> None:
+    state = cluster(count)
+    targets = upgrader(state).restarts(state, upgrader(state).upgrade(state, "3.6", None))
+    assert len({target.rank for target in targets if target.role == "datanode"}) == ranks
 
 
 def test_an_open_upgrade_refuses_every_restart_but_its_own() -> None:
