@@ -34,7 +34,7 @@ UNITS = {
     "parallelism": "tasks",
     "_ms": "ms", "_s": "s", "_h": "hours", "_d": "days", "_txns": "transactions", "_behind": "transactions",
     "_reads": "polls", "_share": "0 to 1", "_slack": "copies", "_files": "files", "_objects": "objects",
-    "_percent": "%", "workers": "workers", "_databases": "databases",
+    "_percent": "%", "workers": "workers", "_databases": "databases", "_datanodes": "DataNodes",
     "port": "port", "_id": "id", "myid": "id", "version": "version",
 }  # fmt: skip
 """The unit of a number, by the suffix of its key."""
