@@ -98,7 +98,7 @@ def saved_state(system: str, scale: float, shape: str, options: argparse.Namespa
     instance, errors = path.with_suffix(".instance"), path.with_suffix(".err")
 
     def generate() -> None:
-        state = states.generator(system).generate(scale, options.seed, shape)
+        state = states.with_settings(states.generator(system).generate(scale, options.seed, shape))
         gate = component(system).gate
         print(max(gate(state).names) if gate else "")
         save_state(state, path)

@@ -30,7 +30,7 @@ def settings_checks(component: str, support: SettingsSupport) -> tuple[Check[Any
     prefix, words = component.upper(), {"file": support.file.name}
     differ, pending = (partial(check, component, support) for check in (check_differ, check_pending))
     return (
-        Check(f"{prefix}_SETTINGS_DIFFER", differ, uses=(RUNNING,), words=words, expected_in_rollout=True),
+        Check(f"{prefix}_SETTINGS_DIFFER", differ, uses=(RUNNING,), expected_in_rollout=True),
         Check(f"{prefix}_RESTART_PENDING", pending, uses=(RUNNING, FILES), words=words, expected_in_rollout=True),
     )
 

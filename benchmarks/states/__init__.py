@@ -12,12 +12,16 @@ A module defines:
 from __future__ import annotations
 
 import hashlib
+from dataclasses import replace
 from datetime import UTC, datetime
 from importlib import import_module
 from pathlib import Path
 from pkgutil import iter_modules
 from types import ModuleType
+from typing import Any
 
+from bdops.collect.survey import state_locations
+from bdops.core.server_settings import ServerSettings, Setting, SettingsFile
 from bdops.registry import COMPONENTS
 
 NOW = datetime(2026, 11, 26, 12, tzinfo=UTC)
@@ -32,6 +36,20 @@ def systems() -> list[str]:
 def generator(system: str) -> ModuleType:
     """Return the module that generates the states of a system."""
     return import_module(f"{__name__}.{system}")
+
+
+def with_settings(state: Any) -> Any:
+    """Return the state with 40 settings on each server, if its system has settings. The last server has drifted."""
+    if not hasattr(state, "server_settings"):
+        return state
+    names = list(state_locations(state))
+    values = {name: {f"key.{n}": str(n + (name == names[-1] and n == 0)) for n in range(40)} for name in names}
+    servers = (
+        ServerSettings(name=name, settings={key: Setting(value=value, kind="file") for key, value in entries.items()})
+        for name, entries in values.items()
+    )
+    files = (SettingsFile(name=name, path="/etc/server.conf", entries=values[names[0]]) for name in names)
+    return replace(state, server_settings=tuple(servers), settings_files=tuple(files))
 
 
 def scaled(usual: int, scale: float, *, at_least: int = 1) -> int:
