@@ -62,17 +62,20 @@ def shown_certificate(address: str, port: int, tls: Tls | None, *, timeout_s: fl
 
 
 def listener_certificate(
-    instance: str, listener: str, address: str, port: int, tls: Tls | None, *, timeout_s: float
+    instance: str, listener: str, address: str, port: int, tls: Tls | None, *, timeout_s: float, finish: bool = True
 ) -> ListenerCertificate:
     """Return the certificate of a TLS listener, even if it is expired or untrusted. Only a handshake is sent.
 
-    `tls` supplies the client certificate for a listener that requires one. Raises Unreachable or ConfigError.
+    `tls` supplies the client certificate for a listener that requires one. Without `finish`, a TLS 1.3 handshake is
+    abandoned once the certificate has arrived, so that the server has no client to reject. Raises Unreachable or
+    ConfigError.
     """
     from cryptography import x509
 
     context = tls_context(replace(tls, verify=False)) if tls and tls.cert else _unverified_context()
+    handshake = _handshake if finish else _unfinished_handshake
     try:
-        shown = x509.load_der_x509_certificate(_handshake(address, port, context, time.monotonic() + timeout_s))
+        shown = x509.load_der_x509_certificate(handshake(address, port, context, time.monotonic() + timeout_s))
     except (OSError, ValueError) as e:
         raise Unreachable(f"the TLS handshake failed: {e}", where=f"{address}:{port}") from None
     return ListenerCertificate(
@@ -117,6 +120,22 @@ def _handshake(address: str, port: int, context: ssl.SSLContext, until: float) -
         plain.settimeout(max(0.01, until - time.monotonic()))
         with context.wrap_socket(plain, server_hostname=address) as channel:
             return channel.getpeercert(binary_form=True) or b""
+
+
+def _unfinished_handshake(address: str, port: int, context: ssl.SSLContext, until: float) -> bytes:
+    """Return the server's certificate in DER, without sending the messages that the client may send after it."""
+    incoming, outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
+    channel = context.wrap_bio(incoming, outgoing, server_hostname=address)
+    with connected(address, port, timeout_s=max(0.01, until - time.monotonic())) as plain:
+        while True:
+            with suppress(ssl.SSLWantReadError):
+                channel.do_handshake()
+                return channel.getpeercert(binary_form=True) or b""
+            plain.settimeout(max(0.01, until - time.monotonic()))
+            plain.sendall(outgoing.read())
+            if not (received := plain.recv(ENOUGH_BYTES)):
+                raise ConnectionError("the server closed the connection")
+            incoming.write(received)
 
 
 def _is_tls(error: OSError) -> bool:

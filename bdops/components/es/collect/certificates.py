@@ -26,8 +26,10 @@ def with_certificates(deployment: Deployment, state: EsState, timeout_s: float) 
         settings: Settings = instance.settings
         if instance.name in unlisted and (tls := settings.web_tls):
             for listener, port in (("http", settings.port), ("transport", settings.transport_port)):
+                read = partial(listener_certificate, instance.name, listener, instance.host.address, port, tls)
+                # The transport port logs a stack trace for each client without a node's certificate.
                 tasks[f"certificates/{instance.host.name}:{listener}"] = partial(
-                    listener_certificate, instance.name, listener, instance.host.address, port, tls, timeout_s=timeout_s
+                    read, timeout_s=timeout_s, finish=listener == "http"
                 )
     if not tasks:
         return state
