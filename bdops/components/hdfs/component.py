@@ -23,6 +23,7 @@ from bdops.components.hdfs.log_lines import LOG_RULES
 from bdops.components.hdfs.operations.decommission.feasibility import RULES as LEAVE_RULES
 from bdops.components.hdfs.operations.disks.rules import RULES as DISK_RULES
 from bdops.components.hdfs.operations.rebalance.imbalance import RULES as BALANCE_RULES
+from bdops.components.hdfs.operations.upgrade.rules import RULES as FINALIZE_RULES
 from bdops.components.hdfs.operations.usage.rules import RULES as TRASH_RULES
 from bdops.components.hdfs.state import HdfsState, JournalNodeState, ZkfcState, instance_of
 from bdops.components.hdfs.views.watch import CHANGE_TRACKING, LISTS
@@ -126,7 +127,16 @@ COMPONENT = Component(
     read_state=collect_state,
     serving=serving,
     gate=gate_facts,
-    gate_rules={**ROLLOUT_RULES, **RULES, **LEAVE_RULES, **BALANCE_RULES, **DISK_RULES, **TRASH_RULES, **SETTING_RULES},
+    gate_rules={
+        **ROLLOUT_RULES,
+        **RULES,
+        **LEAVE_RULES,
+        **BALANCE_RULES,
+        **DISK_RULES,
+        **TRASH_RULES,
+        **FINALIZE_RULES,
+        **SETTING_RULES,
+    },
     gate_readings=READINGS,
     candidate_readings=candidate_readings,
     driver=driver,

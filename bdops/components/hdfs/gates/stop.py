@@ -32,8 +32,6 @@ RULES: Mapping[str, str] = {
     "HDFS_FAILOVER_PAIR": "the NameNode and failover controller of only one host may stop at a time",
     "HDFS_JOURNAL_QUORUM": "too few JournalNodes would accept edits; they always stop one at a time",
     "HDFS_ROLLING_UPGRADE": "a rolling upgrade is in progress or being prepared",
-    "HDFS_MIXED_VERSIONS": "the NameNodes and DataNodes do not all run one version, so an upgrade is unfinished",
-    "HDFS_UPGRADE_DEAD": "an upgrade would be finalized while DataNodes are dead, and may have the old version",
     "HDFS_MISSING": "blocks have no good replica",
     "HDFS_CORRUPT": "blocks have a corrupt replica that is not just a stale replica of an open file",
     "HDFS_UNDER_REPLICATED": "more blocks are under-replicated than at the start",
