@@ -77,6 +77,8 @@ def test_the_plan_of_a_job_that_was_begun_before_is_read(name: str) -> None:
     # Fields that were added later are empty in an old plan.
     if kind is Restoring:
         known["topic_ids"] = {}
+    if kind is Command:
+        known["reboot"] = []
     if kind is CopyArgs:
         known["items"] = [{**item, "replaces": None} for item in known["items"]]
     again = as_json(step_arguments(step, kind))

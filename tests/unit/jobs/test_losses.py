@@ -12,7 +12,7 @@ from bdops.core.loss import DATA_LOSS, LOSS_GREW, Destroys, Loss
 from bdops.core.plan import INDEPENDENT, Target, dump_plan, load_plan
 from bdops.errors import ConfigError, ExitCode, Refused
 from bdops.jobs.executor import Limits, execute
-from bdops.jobs.journal import Journal, read_journal
+from bdops.jobs.journal import JOURNAL_VERSION, Journal, read_journal
 from bdops.jobs.losses import limit_to_preview
 from bdops.jobs.planning import Options, Part, make_plan
 from bdops.plugin.driver import Action, StatelessDriver
@@ -163,7 +163,7 @@ def test_a_version_1_plan_keeps_its_digest_and_is_still_refused_an_unannounced_l
     assert run(tables, old, tmp_path).error.code == DATA_LOSS
 
 
-@pytest.mark.parametrize("event", [{"event": "started", "version": 2}, {"event": "teleported"}])
+@pytest.mark.parametrize("event", [{"event": "started", "version": JOURNAL_VERSION + 1}, {"event": "teleported"}])
 def test_a_journal_of_a_later_release_is_refused_and_left_unchanged(event, tmp_path):
     path = tmp_path / "journal.jsonl"
     text = json.dumps({"n": 1, "at": "", **event}) + '\n{"n": 2'
