@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 
 from bdops.cli.session import Session
@@ -16,17 +16,25 @@ from bdops.inventory.selectors import select
 from bdops.jobs.planning import READ_TIMEOUT_S, older_than
 from bdops.registry import component
 from bdops.server_settings.collect import read_settings
-from bdops.server_settings.compare import restart_reason
+from bdops.server_settings.compare import file_differences, restart_reason
 from bdops.transport.services.actions import read_all_processes, read_all_stale
 from bdops.transport.ssh.pool import SshPool
 
 
+@dataclass(frozen=True, slots=True)
+class Filtered:
+    """The instances that pass a filter. For `stale`, `pending` has the values that each one's restart applies."""
+
+    names: list[str]
+    pending: Mapping[str, Mapping[str, str | None]] = field(default_factory=dict)
+
+
 def filter_instances(
     session: Session, names: Sequence[str], deployment: Deployment, only: str | None, pool: SshPool
-) -> list[str]:
+) -> Filtered:
     """Return the instances that pass `--only`. Raises UsageError for an invalid filter."""
     if only is None:
-        return list(names)
+        return Filtered(list(names))
     chosen: list[Instance] = [i for i in deployment.instances if i.name in names]
     if only == "stale":
         return _stale(session, deployment, chosen, pool)
@@ -36,15 +44,16 @@ def filter_instances(
             at = parse_moment(moment if equals else "", datetime.now(UTC))
         except ValueError as e:
             raise UsageError(f"--only {only}: {e}", hint=f"--only not-restarted-since=7d; {ACCEPTED}") from None
-        return older_than(read_all_processes(pool, chosen), at)
+        return Filtered(older_than(read_all_processes(pool, chosen), at))
     picked = {i.name for i in select(session.inventory(), only, cluster=deployment.cluster)}
-    return [name for name in names if name in picked]
+    return Filtered([name for name in names if name in picked])
 
 
-def _stale(session: Session, deployment: Deployment, instances: Sequence[Instance], pool: SshPool) -> list[str]:
+def _stale(session: Session, deployment: Deployment, instances: Sequence[Instance], pool: SshPool) -> Filtered:
     """Compare the configuration file by its values where that is possible, and all other `files` by their times."""
     support = component(deployment.component).server_settings
     reasons: dict[str, str | None] = {}
+    pending: dict[str, dict[str, str | None]] = {}
     if support:
         timeout_s = collection_timeout(READ_TIMEOUT_S)
         servers, files = read_settings(support, deployment, timeout_s, files=True, instances=instances)
@@ -52,6 +61,8 @@ def _stale(session: Session, deployment: Deployment, instances: Sequence[Instanc
         reasons = {s.name: restart_reason(support, s, f) for s, f in read if not (s.error or f.problem)}
         for server, file in read:
             _require_known(session, by_name[server.name], server, file, others_known=bool(reasons))
+            differences = file_differences(support, server, file)
+            pending[server.name] = {item.key: item.in_file for item in differences if item.state == "pending"}
         compared = {file.name: file.path for _, file in read if file.name in reasons}
         instances = [_without_file(instance, compared.get(instance.name)) for instance in instances]
     if not reasons and not any(i.service and i.service.files for i in instances):
@@ -65,7 +76,7 @@ def _stale(session: Session, deployment: Deployment, instances: Sequence[Instanc
     stale = [instance.name for instance in instances if reasons.get(instance.name)]
     for name in stale:
         session.say(f"{name}: {reasons[name]}")
-    return stale
+    return Filtered(stale, pending)
 
 
 def _require_known(

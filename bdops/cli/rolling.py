@@ -333,11 +333,14 @@ def plan_and_run(
     from bdops.core.restart_command import with_command
     from bdops.jobs.executor import Limits
     from bdops.jobs.planning import Part
+    from bdops.registry import component as component_of
+    from bdops.server_settings.rollout_actions import with_pending_losses
 
     selection = session.selection(component, selector)
     opening = nullcontext(site) if site else open_site(session, selection.deployment.cluster, [component])
     with opening as site:
-        names = filter_instances(session, selection.names, selection.deployment, only, site.pool)
+        filtered = filter_instances(session, selection.names, selection.deployment, only, site.pool)
+        names = filtered.names
         limits = limits or Limits()
         instances = site.instances
         commands = {name: restart_command(instances[name]) for name in names} if restart_command else {}
@@ -348,6 +351,8 @@ def plan_and_run(
 
         def commanded_targets(driver: Driver[Any], state: Any, names: Collection[str]) -> Sequence[Target]:
             plain = targets(driver, state, names)
+            if filtered.pending and (support := component_of(component).server_settings):
+                plain = with_pending_losses(support, selection.deployment, plain, filtered.pending)
             return [with_command(t, commands[t.instance]) if t.instance in commands else t for t in plain]
 
         part = Part(

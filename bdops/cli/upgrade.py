@@ -214,7 +214,7 @@ def _upgrade(
         return plans[-1].preparations
 
     with open_site(session, deployment.cluster, [component]) as site:
-        names = tuple(filter_instances(session, selection.names, deployment, only, site.pool))
+        names = tuple(filter_instances(session, selection.names, deployment, only, site.pool).names)
         request = replace(request, selected=names if len(names) < len(deployment.instances) else None)
         unfinished = unfinished_jobs(store(), deployment.cluster)
         paused = next((u for u in unfinished if is_same_upgrade(u.plan, site.instances, request)), None)

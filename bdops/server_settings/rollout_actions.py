@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, TypeVar
 
 from bdops.core.gate import gate_result
 from bdops.core.loss import Destroys, Effect, Loss, LossQuery, NoLoss
 from bdops.core.model import Deployment, Instance
-from bdops.core.plan import Step
+from bdops.core.plan import Step, Target
 from bdops.core.redaction import redact
 from bdops.core.restart_command import command_of
 from bdops.core.server_settings import UNSET
-from bdops.core.step_arguments import step_arguments
+from bdops.core.step_arguments import as_json, step_arguments
 from bdops.core.timeouts import request_timeout
 from bdops.errors import OperationFailed, Refused, StateUnknown
 from bdops.plugin.driver import Action, ActionContext, ActionTable
@@ -32,6 +32,8 @@ CHECK_FILE = "check-file"
 """Require that the file is still the planned one, before the server stops."""
 VERIFY_SETTINGS = "verify-settings"
 """Require the restarted server to report the new values."""
+LOAD_PENDING = "load-pending"
+"""Declare the losses of the values that wait in the servers' files. The restarts apply them."""
 READ_SETTINGS = "read-settings"
 """End an undo: report old values that the server does not run with. It declares the losses of the old values."""
 
@@ -49,6 +51,43 @@ class RolloutArgs:
     rollout_servers: tuple[str, ...] = ()
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PendingArgs:
+    """The pending values in the files of these servers. None stands for a key that was removed."""
+
+    pending_values: dict[str, str | None]
+    pending_servers: tuple[str, ...]
+
+
+def with_pending_losses(
+    support: SettingsSupport,
+    deployment: Deployment,
+    targets: Sequence[Target],
+    pending: Mapping[str, Mapping[str, str | None]],
+) -> list[Target]:
+    """Declare what pending values would delete, in the first restart of the servers that have the same ones."""
+    groups: dict[frozenset[tuple[str, str | None]], list[str]] = {}
+    for target in sorted(targets, key=lambda target: target.rank):
+        if target.instance and (values := pending.get(target.instance)):
+            groups.setdefault(frozenset(values.items()), []).append(target.instance)
+    declared = [
+        PendingArgs(pending_values=dict(pending[names[0]]), pending_servers=(*names,)) for names in groups.values()
+    ]
+    first = {args.pending_servers[0]: args for args in declared if _pending_losses(support, deployment, args)}
+    return [
+        replace(target, acts=(LOAD_PENDING, *target.acts), args={**target.args, **as_json(first[target.instance])})
+        if target.instance in first
+        else target
+        for target in targets
+    ]
+
+
+def _pending_losses(support: SettingsSupport, deployment: Deployment, args: PendingArgs) -> list[Loss]:
+    names = set(args.pending_servers)
+    instances = [instance for instance in deployment.instances if instance.name in names]
+    return list(support.losses(Rollout(deployment, instances, args.pending_values, request_timeout(READ_TIMEOUT_S))))
+
+
 class RolloutActions:
     """One deployment's part in a rollout job."""
 
@@ -63,6 +102,7 @@ class RolloutActions:
             CHECK_FILE: lambda: Action(self._check_file),
             VERIFY_SETTINGS: lambda: Action(self._verify),
             READ_SETTINGS: lambda: Action(self._read_old_values),
+            LOAD_PENDING: lambda: Action(lambda step, context: None),
         }
 
     def effects(self) -> Mapping[str, Effect]:
@@ -70,6 +110,10 @@ class RolloutActions:
             CHECK_FILE: Destroys("data that the servers delete under the new settings", self._losses),
             VERIFY_SETTINGS: NoLoss("it only reads"),
             READ_SETTINGS: Destroys("data that the servers delete under the old settings", self._undo_losses),
+            LOAD_PENDING: Destroys(
+                "data that the servers delete under the values in their files",
+                lambda query: _pending_losses(self._support, self._deployment, step_arguments(query.step, PendingArgs)),
+            ),
         }
 
     def require_undoable(self, steps: Sequence[Step]) -> None:

@@ -220,6 +220,23 @@ def test_an_undo_after_a_kill_restores_every_level(
     assert levels(lab) == before
 
 
+@pytest.mark.thorough  # three plans
+def test_a_restart_of_stale_brokers_declares_what_a_pending_retention_deletes(lab: Lab, bdops: Bdops, topics) -> None:
+    restart = ("kafka", "restart", "--only", "stale", "--yes", "-o", "json")
+    file = kafka.config_file(lab, "node4")
+    text = file.read_text()
+    try:
+        file.write_text(f"{text}log.retention.hours=336\n")
+        assert succeeded(bdops(*restart, "--dry-run"))["losses"] == []
+        file.write_text(f"{text}log.retention.hours=soon\n")
+        assert bdops(*restart, "--dry-run").returncode in (0, 5)
+        file.write_text(f"{text}log.retention.hours=1\n")
+        refused = refused_topics(bdops(*restart))["KAFKA_TOPIC_RETENTION"]
+        assert (INHERITS in refused, KEEPS in refused) == (True, False)
+    finally:
+        file.write_text(text)
+
+
 @pytest.mark.thorough  # restarts a broker twice
 def test_a_rollout_has_the_same_rules_and_is_read_back(lab: Lab, bdops: Bdops, topics) -> None:
     rollout = ("kafka", "settings", "rollout", "--on", "node4", "--yes", "-o", "json")
