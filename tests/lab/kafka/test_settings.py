@@ -231,8 +231,10 @@ def test_a_restart_of_stale_brokers_declares_what_a_pending_retention_deletes(la
         file.write_text(f"{text}log.retention.hours=soon\n")
         assert bdops(*restart, "--dry-run").returncode in (0, 5)
         file.write_text(f"{text}log.retention.hours=1\n")
-        refused = refused_topics(bdops(*restart))["KAFKA_TOPIC_RETENTION"]
-        assert (INHERITS in refused, KEEPS in refused) == (True, False)
+        ran = bdops(*restart)
+        assert refusal(ran)["code"] == "KAFKA_TOPIC_RETENTION"
+        refused = {name for reason in ran.json["data"]["reasons"] for name in reason["objects"]}
+        assert (f"topic {INHERITS}" in refused, f"topic {KEEPS}" in refused) == (True, False)
     finally:
         file.write_text(text)
 
