@@ -57,7 +57,9 @@ def add_settings(app: App, component: str) -> App:
         ctx: typer.Context,
         keys: Annotated[
             list[str] | None,
-            typer.Argument(metavar="[KEY]...", help="Only these keys or patterns, also if they have their default."),
+            typer.Argument(
+                metavar="[SETTING]...", help="Only these keys or patterns, also if they have their default."
+            ),
         ] = None,
         differing: Annotated[
             bool, typer.Option("--differing", help="Only keys on which servers of one role disagree.")

@@ -24,6 +24,7 @@ _KINDS = {
     "PARTITION": "partition", "MEMBER": "server", "NEW": "server", "COMPONENT": "component",
     "COMPONENT[=VERSION": "release", "PAGE": "page", "APPLICATION": "application", "QUERY": "query", "QUEUE": "queue",
     "CATALOG": "catalog", "FLINK_JOB": "seen job", "SAVEPOINT": "savepoint", "TABLE": FREE,
+    "VOTER": "server", "COMPONENT=VERSION": "release", "SETTING": FREE, "KEY=VALUE": FREE,
     **dict.fromkeys(("N", "NAME", "PATH", "DIR", "URI", "SHARD", "USER", "SQL", "COMMAND", "-- COMMAND"), FREE),
 }  # fmt: skip
 """The kind of value for each metavar. `cli.completion.Names` supplies the names, and `a|b` lists fixed choices."""

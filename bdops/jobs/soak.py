@@ -117,12 +117,11 @@ def _wait(context: Context, seconds: float) -> None:
 
 
 def _failure(run: Run, step: Step, problems: list[str]) -> OperationFailed:
-    job = quote(run.job_id)
     can_undo = all(command.undo for command in map(command_of, run.plan.steps) if command)
-    first = f"Roll back with `bdops jobs undo {job}`" if can_undo else "Fix the cause and resume"
+    first = f"Roll back with `bdops jobs undo {quote(run.job_id)}`" if can_undo else "Fix the cause and resume"
     return OperationFailed(
         f"the cluster became worse during the soak: {format_list(problems, 3)}",
         where=f"{run.plan.cluster}/{step.component}",
-        hint=f"{first}, or continue with `bdops jobs resume {job} --accept-risk SOAK_FAILED`.",
+        hint=f"{first}, or continue with `bdops jobs resume {quote(run.job_id)} --accept-risk SOAK_FAILED`.",
         code="SOAK_FAILED",
     )
