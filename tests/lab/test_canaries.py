@@ -55,6 +55,8 @@ ARGUMENTS = {
     "kafka topics diff": "{folder}/topics.yaml", "kafka topics apply": "{folder}/topics.yaml",
     "kafka settings set": "log.cleaner.backoff.ms=16s", "kafka settings rollout": "queued.max.requests=400",
     "settings diff": "{folder}/settings.yaml", "settings apply": "{folder}/settings.yaml",
+    "zk settings rollout": "maxClientCnxns=70", "es settings rollout": "thread_pool.write.queue_size=900",
+    "es settings set": "indices.recovery.max_bytes_per_sec=50mb",
     "kafka voters add": "node1", "kafka voters remove": "3", "kafka voters replace": "node3",
     "kafka transactions abort": "orders-0",
     "es drain": "node3", "es undrain": "node3", "es why": "{index}", "es repository clean-up": "{repository}",
