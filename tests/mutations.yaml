@@ -324,7 +324,7 @@ Plans and their waves:
   function: Run.announce
   change: an action is not in the journal before it is done
   old: |2
-            self.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if anew else {}))
+            self.note("act_announced", step=step.id, act=action, attempt=attempt, **marker)
   new: ''
   test: tests/unit/jobs/test_ledger.py::test_the_action_and_the_previous_value_are_journaled_before_the_change
 - file: bdops/jobs/verification.py

@@ -64,7 +64,7 @@ def perform(run: Run, step: Step, action: str, *, restart: bool) -> None:
     """Journal an action, then perform it. A service action that is still on the host is adopted by its ID."""
     driver = run.drivers[step.component]
     _require_confirmed_losses(run, step, action)
-    attempt = run.announce(step, action, anew=restart)
+    attempt = run.announce(step, action, from_scratch=restart)
     timeout_s = _action_timeout_s(run, step, action)
     action_id = detached_id(run, step, action)
     if action in SERVICE_ACTIONS:

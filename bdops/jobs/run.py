@@ -83,12 +83,13 @@ class Run:
             self.lease.publish()
         return entry
 
-    def announce(self, step: Step, action: str, *, anew: bool = False) -> int:
+    def announce(self, step: Step, action: str, *, from_scratch: bool = False) -> int:
         """Journal an action that is about to run, and return its attempt number. Raises if the job must not act."""
         self.lease.check()
         self.control.check()
         attempt = self.state.step(step.id).attempts.get(action, 0) + 1
-        self.note("act_announced", step=step.id, act=action, attempt=attempt, **({"anew": True} if anew else {}))
+        marker = {"anew": True} if from_scratch else {}  # The key is part of the journal's format.
+        self.note("act_announced", step=step.id, act=action, attempt=attempt, **marker)
         return attempt
 
     def hooks(self, component: str) -> Hooks:
